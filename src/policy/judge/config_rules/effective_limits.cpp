@@ -36,24 +36,24 @@ namespace {
 
 constexpr std::string_view defaults_section = "overrides.defaults.";
 
-std::string in_defaults(std::string_view field) {
+std::string path_in_defaults_section(std::string_view field) {
   return std::string(defaults_section).append(field);
 }
 
 // Turns a limit on tenants' entries into a limit on the same field of overrides.defaults.
-Limit moved_to_defaults(Limit limit) {
-  // Only `max` and lists of values hold for defaults. Other demands are meant for entries alone.
-  // For example, `forbidden: true` often means "leave this field to the defaults".
+Limit convert_to_defaults_limit(Limit limit) {
+  // Only `max` and lists of values apply to defaults. The other constraints are meant only for
+  // entries. For example, `forbidden: true` often means "leave this field to the defaults".
   for (const Demand& demand : limit_demands)
     if (!is_one_of(demand.key, {"max", "allowed"})) demand.remove_from(limit);
-  limit.path = in_defaults(limit.path);
-  limit.except.clear();  // `except` names exempt tenants, but the defaults serve any tenant.
+  limit.path = path_in_defaults_section(limit.path);
+  limit.except.clear();  // `except` lists exempt tenants, but any tenant may use the defaults.
   return limit;
 }
 
 // Returns an entry that sets only the limited field, to the setting's value. An unknown value
 // becomes a placeholder, which is how an entry holds a ${VARIABLE}.
-tempo::Tenant entry_with(const tempo::Setting& setting, const Limit& limit) {
+tempo::Tenant wrap_setting_as_entry(const tempo::Setting& setting, const Limit& limit) {
   tempo::FieldValue value{
       .value = setting.value.value_or(setting.text),
       .has_placeholder = !setting.is_known(),
@@ -65,29 +65,30 @@ tempo::Tenant entry_with(const tempo::Setting& setting, const Limit& limit) {
   return entry;
 }
 
-// Returns a text that changes whenever the setting's value does. The text is never shown.
+// Returns a string that changes whenever the setting's value does. The string is never shown.
 std::string fingerprint_of_value(const tempo::Setting& setting) {
   return setting.text + ' ' + std::to_string(setting.number);
 }
 
-// Returns the first way in which the entry breaks the limit. The breach gets the fingerprint of
-// `setting`, the value that the entry wraps, so that callers can tell an old breach from a new one.
-std::optional<Diagnostic> first_breach(const Limit& limit, const tempo::Tenant& entry,
-                                       const tempo::Setting& setting, Effort& effort) {
-  std::optional<Diagnostic> breach;
-  if (!effort.spend(steps_for_config_limit(limit, entry), "checking the limits")) return breach;
-  check_limits({limit}, entry, effort, [&](Diagnostic fault) {
-    breach = diagnostic(code::configmap_defaults_above_limit, fault.position,
-                        std::move(fault.message), "", limit.path);
-    breach->from_policy = true;
-    breach->offending_value = fingerprint_of_value(setting);
+// Returns the entry's first violation of the limit, or nullopt. The violation gets the fingerprint
+// of `setting`, the value that the entry wraps, so that callers can distinguish an old violation
+// from a new one.
+std::optional<Diagnostic> find_first_violation(const Limit& limit, const tempo::Tenant& entry,
+                                               const tempo::Setting& setting, Effort& effort) {
+  std::optional<Diagnostic> violation;
+  if (!effort.spend(steps_for_config_limit(limit, entry), "checking the limits")) return violation;
+  check_limits({limit}, entry, effort, [&](Diagnostic problem) {
+    violation = diagnostic(code::configmap_defaults_above_limit, problem.position,
+                           std::move(problem.message), "", limit.path);
+    violation->from_policy = true;
+    violation->offending_value = fingerprint_of_value(setting);
     return false;  // This stops the search.
   });
-  return breach;
+  return violation;
 }
 
 // Describes what the limit demands, briefly, so that a warning has room for its hint.
-BrokenLimit demand_of(const Limit& limit) {
+BrokenLimit describe_limit_briefly(const Limit& limit) {
   std::string_view subject = limit.path;
   if (subject.starts_with(defaults_section)) subject.remove_prefix(defaults_section.size());
   return broken_limit(limit, subject, limit.path);
@@ -105,14 +106,15 @@ EffectiveLimits::EffectiveLimits(const ReadConfig& config, Variables variables, 
 // Returns whether the default of this field needs no check.
 bool EffectiveLimits::is_default_harmless(std::string_view field) const {
   const auto defaults_to_zero_or_empty = [&](std::string_view path) {
-    return is_zero_or_empty(settings_.value(in_defaults(path)));
+    return is_zero_or_empty(settings_.value(path_in_defaults_section(path)));
   };
   // With a default burst of 0, only tenants with an entry can send spans. So only the inherited
   // defaults matter. A rate of 0 is not enough, because each new tenant starts with a full burst.
   const bool refuses_all_spans = defaults_to_zero_or_empty("ingestion.burst_size_bytes");
   if (refuses_all_spans && !settings_.inherits_default(field)) return true;
   // A value that the user has set is checked. The remaining cases are Tempo's built-in values.
-  if (settings_.value(in_defaults(field)).origin != tempo::Setting::Origin::builtin) return false;
+  if (settings_.value(path_in_defaults_section(field)).origin != tempo::Setting::Origin::builtin)
+    return false;
   // The metrics generator does nothing without processors.
   if (field.starts_with("metrics_generator.") &&
       defaults_to_zero_or_empty("metrics_generator.processors"))
@@ -129,10 +131,10 @@ std::optional<LimitViolation> EffectiveLimits::check_default(const Limit& limit,
   constexpr std::uint64_t lookup_instructions = 400'000;
   if (!effort.spend(steps_of(lookup_instructions), "checking the limits")) return std::nullopt;
   if (is_default_harmless(limit.path)) return std::nullopt;
-  const Limit on_defaults = moved_to_defaults(limit);
-  const bool is_set_by_flag = !settings_.flag_settings_for(on_defaults.path).empty();
-  return is_set_by_flag ? check_flags(on_defaults, effort)
-                        : check_default_in_file(on_defaults, limit.path, effort);
+  const Limit defaults_limit = convert_to_defaults_limit(limit);
+  const bool is_set_by_flag = !settings_.flag_settings_for(defaults_limit.path).empty();
+  return is_set_by_flag ? check_flags(defaults_limit, effort)
+                        : check_default_in_file(defaults_limit, limit.path, effort);
 }
 
 // Checks a default that no flag sets. `field` is its path in an entry, and `limit.path` is the same
@@ -141,25 +143,26 @@ std::optional<LimitViolation> EffectiveLimits::check_default_in_file(const Limit
                                                                      std::string_view field,
                                                                      Effort& effort) const {
   const tempo::Setting setting = settings_.value(limit.path);
-  // Normally part_under() makes the entry, from tempo.yaml or else from the built-in value. But
-  // a ${VARIABLE} may be filled from a literal in the pod's `env`. Only `setting` has that value.
-  tempo::Tenant entry =
-      setting.is_from_literal ? entry_with(setting, limit) : part_under(limit, config_, variables_);
+  // Normally part_under() builds the entry, from tempo.yaml or else from the built-in value. But a
+  // ${VARIABLE} may be filled from a literal in the pod's `env`. Only `setting` has that value.
+  tempo::Tenant entry = setting.is_from_literal ? wrap_setting_as_entry(setting, limit)
+                                                : part_under(limit, config_, variables_);
   // Lists in tempo.yaml are marked as secret, because some hold credentials. The lists among the
   // defaults are ordinary limits, so messages may show them.
-  for (tempo::Field& written : entry.fields)
-    if (std::holds_alternative<std::vector<std::string>>(written.value.value))
-      written.value.secret = false;
-  auto breach = first_breach(limit, entry, setting, effort);
-  if (!breach) return std::nullopt;
+  for (tempo::Field& entry_field : entry.fields)
+    if (std::holds_alternative<std::vector<std::string>>(entry_field.value.value))
+      entry_field.value.secret = false;
+  auto violation = find_first_violation(limit, entry, setting, effort);
+  if (!violation) return std::nullopt;
   const std::string path = tempo::path_of_default(field, config_.contents);
   const std::string value =
       limit.listed_values() == 0 ? format_for_overrides_file(limit.max.value()) : "what is allowed";
-  breach->hint = "set " + in_quotes(path) + " to " + value;
-  add_reason(*breach, limit.reason);
-  breach->hint_paths = {path};
-  if (setting.origin == tempo::Setting::Origin::builtin) breach->cause = Cause::missing;
-  return LimitViolation{.diagnostic = *std::move(breach), .limit = demand_of(limit)};
+  violation->hint = "set " + in_quotes(path) + " to " + value;
+  add_reason(*violation, limit.reason);
+  violation->hint_paths = {path};
+  if (setting.origin == tempo::Setting::Origin::builtin) violation->cause = Cause::missing;
+  return LimitViolation{.diagnostic = *std::move(violation),
+                        .limit = describe_limit_briefly(limit)};
 }
 
 // Checks the flags that set the limited field. The message leaves out the flag's value, because
@@ -167,22 +170,24 @@ std::optional<LimitViolation> EffectiveLimits::check_default_in_file(const Limit
 std::optional<LimitViolation> EffectiveLimits::check_flags(const Limit& limit,
                                                            Effort& effort) const {
   for (const tempo::Setting& flag : settings_.flag_settings_for(limit.path)) {
-    auto breach = first_breach(limit, entry_with(flag, limit), flag, effort);
-    if (!breach) continue;
-    const BrokenLimit broken = demand_of(limit);
-    breach->path = '-' + std::string(flag.flag);
-    breach->message = "the flag " + breach->path + (flag.is_known() ? " breaks" : " may break") +
-                      " a limit of the policy: " + broken.demand;
-    breach->hint = "change the flag";
-    add_reason(*breach, limit.reason);
-    return LimitViolation{.diagnostic = *std::move(breach), .limit = broken};
+    auto violation = find_first_violation(limit, wrap_setting_as_entry(flag, limit), flag, effort);
+    if (!violation) continue;
+    const BrokenLimit broken = describe_limit_briefly(limit);
+    violation->path = '-' + std::string(flag.flag);
+    violation->message = "the flag " + violation->path +
+                         (flag.is_known() ? " breaks" : " may break") +
+                         " a limit of the policy: " + broken.demand;
+    violation->hint = "change the flag";
+    add_reason(*violation, limit.reason);
+    return LimitViolation{.diagnostic = *std::move(violation), .limit = broken};
   }
   return std::nullopt;
 }
 
-// Returns whether the entries of the overrides file leave no tenant with the default of this field.
-bool EffectiveLimits::is_default_replaced_by(const std::vector<tempo::Tenant>& entries,
-                                             std::string_view field) const {
+// Returns whether the entries of the overrides file replace the default of this field for every
+// tenant.
+bool EffectiveLimits::is_default_replaced_by_entries(const std::vector<tempo::Tenant>& entries,
+                                                     std::string_view field) const {
   const auto has_entry = [&](std::string_view name) {
     return std::ranges::count(entries, name, &tempo::Tenant::name) > 0;
   };

@@ -19,8 +19,8 @@
 namespace tempo_admission::policy {
 
 struct LimitViolation {
-  Diagnostic diagnostic;  // This says which value breaks the limit, and where.
-  BrokenLimit limit;      // This says what the policy demands, and why.
+  Diagnostic diagnostic;  // Describes which value breaks the limit, and where.
+  BrokenLimit limit;      // Describes what the policy requires, and why.
 };
 
 class EffectiveLimits {
@@ -34,13 +34,14 @@ class EffectiveLimits {
   // spent, the result is nullopt.
   [[nodiscard]] std::optional<LimitViolation> check_default(const Limit& limit,
                                                             Effort& effort) const;
-  // Checks the flags that override the limited field of tempo.yaml, as long as `effort` lasts.
+  // Checks the flags that override the limited field of tempo.yaml. Returns nullopt if they meet
+  // the limit, or if the budget in `effort` runs out.
   [[nodiscard]] std::optional<LimitViolation> check_flags(const Limit& limit, Effort& effort) const;
 
   // Returns true if no tenant gets the default of this field. For example, the overrides file may
   // have the wildcard entry "*", which serves every tenant without an entry of its own.
-  [[nodiscard]] bool is_default_replaced_by(const std::vector<tempo::Tenant>& entries,
-                                            std::string_view field) const;
+  [[nodiscard]] bool is_default_replaced_by_entries(const std::vector<tempo::Tenant>& entries,
+                                                    std::string_view field) const;
 
   // Returns the values that Tempo runs with, from its flags, tempo.yaml and built-in defaults.
   [[nodiscard]] const tempo::EffectiveConfig& settings() const { return settings_; }

@@ -24,9 +24,9 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the limit demands that the file sets or omits something. A default of Tempo
-// neither meets nor breaks such a limit.
-bool asks_whether_set(const Limit& limit) {
+// Returns whether the limit requires the file to set or omit a field. Tempo's built-in defaults
+// neither meet nor break such a limit.
+bool limits_presence_of_field(const Limit& limit) {
   return limit.is_section || limit.required || limit.forbidden;
 }
 
@@ -40,15 +40,16 @@ ConfigFields fields_at(const tempo::Tenant& file, std::string_view path) {
   return fields;
 }
 
-// Returns the open places that may set the field at this path, or any field of that section.
+// Returns the variables that replace a whole section, and so may set a field at or below `path`.
 ConfigFields open_places_at(const tempo::Tenant& file, std::string_view path) {
-  ConfigFields places;
-  for (const auto& place : file.placeholders) {
-    const bool is_at_top_level = place.path.empty();
-    if (is_at_top_level || is_at_or_below(path, place.path) || is_at_or_below(place.path, path))
-      places.push_back(&place);
+  ConfigFields open_places;
+  for (const auto& placeholder : file.placeholders) {
+    const bool is_at_top_level = placeholder.path.empty();
+    if (is_at_top_level || is_at_or_below(path, placeholder.path) ||
+        is_at_or_below(placeholder.path, path))
+      open_places.push_back(&placeholder);
   }
-  return places;
+  return open_places;
 }
 
 // Returns the value that Tempo uses for a field to which the file gives no value, or nullopt if the
@@ -67,8 +68,8 @@ std::optional<tempo::Field> implied_field(const tempo::ConfigContents& contents,
   return field;
 }
 
-// Returns the part of tempo.yaml that the limit is about, as an entry. Known values go to the
-// entry's `fields`, and whatever the environment decides goes to its `placeholders`.
+// Returns the part of tempo.yaml that the limit is about, as an entry. Known values are put in the
+// entry's `fields`, and values that depend on the environment in its `placeholders`.
 tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables variables) {
   const tempo::Tenant& whole_file = config.as_tenant;
   tempo::Tenant part;
@@ -79,16 +80,17 @@ tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables
     auto& copy = (is_from_env ? part.placeholders : part.fields).emplace_back(*field);
     copy.value.has_placeholder = is_from_env;
   }
-  // One open place is enough to show that the environment may set the limited field.
+  // One variable that replaces a section is enough to show that the environment may set the limited
+  // field.
   if (const auto open_places = open_places_at(whole_file, limit.path); !open_places.empty())
     part.placeholders.push_back(*open_places.front());
   // check_limits() does not know the sections of tempo.yaml, so a placeholder inside the limited
-  // section is made to stand for the whole section.
+  // section gets the path of the whole section.
   for (auto& placeholder : part.placeholders)
     if (limit.is_section && is_at_or_below(placeholder.path, limit.path))
       placeholder.path = limit.path;
   const bool is_omitted = part.fields.empty() && part.placeholders.empty();
-  if (is_omitted && !asks_whether_set(limit))
+  if (is_omitted && !limits_presence_of_field(limit))
     if (auto field = implied_field(config.contents, limit.path))
       part.fields.push_back(*std::move(field));
   return part;

@@ -1,8 +1,8 @@
 // The policy can limit a field or a section of tempo.yaml, for example to allow only "s3" as
 // storage.trace.backend. These functions pick the fields that such a limit is about.
 //
-// The check of limits was made for a tenant's overrides, so it takes a tempo::Tenant. That type is
-// a named list of fields, and here it holds the fields of tempo.yaml.
+// The code that checks limits was written for a tenant's overrides, so it takes a tempo::Tenant.
+// That type is a named list of fields, and here it holds the fields of tempo.yaml.
 #pragma once
 
 #include <cstdint>
@@ -20,13 +20,13 @@ namespace tempo_admission::policy {
 
 using ConfigFields = std::vector<const tempo::Field*>;
 
-// Returns the fields that the file sets at or below `path`. The path names either one field or a
-// whole section, such as "storage.trace".
+// Returns the fields that the file sets at or below `path`. The path refers to either one field or
+// a whole section, such as "storage.trace".
 [[nodiscard]] ConfigFields fields_at(const tempo::Tenant& file, std::string_view path);
 
-// An "open place" is a variable that stands for a whole section, as in `storage: ${STORAGE}`. It is
-// kept as a Field with the section's path. Returns the open places that may set a field at or below
-// `path`.
+// Returns the "open places" that may set a field at or below `path`. An open place is a variable
+// that replaces a whole section, as in `storage: ${STORAGE}`. It is stored as a Field with the
+// section's path.
 [[nodiscard]] ConfigFields open_places_at(const tempo::Tenant& file, std::string_view path);
 
 // Returns the value that Tempo uses if the file gives the field no value. That is zero if the file

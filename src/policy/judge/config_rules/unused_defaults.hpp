@@ -1,4 +1,4 @@
-// Whether any tenant gets a default limit of tempo.yaml.
+// Determines whether a default limit in tempo.yaml may apply to no tenant at all.
 #pragma once
 
 #include <string_view>

@@ -1,6 +1,6 @@
-// A record has three digests: of the files before the change, of the files after it, and of the
-// neighbour's files. The neighbour's digest cannot be verified, because the neighbour may change
-// between the two phases.
+// A change record has three digests: of the files before the change, of the files after it, and of
+// the neighbour's files. The neighbour's digest cannot be verified, because the neighbour may
+// change between the mutating and the validating phase.
 #include "policy/judge/files/change_record.hpp"
 
 #include <charconv>
@@ -29,18 +29,18 @@ namespace {
 
 constexpr const char* record_annotation = "tempo-admission.io/last-change";
 constexpr std::string_view unread_neighbour = "unread";
-constexpr std::chrono::hours time_to_undo{1};
+constexpr std::chrono::hours undo_window{1};
 // This allows for the time between the two phases of a request, and for the clocks of two pods.
 constexpr std::chrono::minutes max_clock_difference{2};
 
-std::string_view record_text_of(const kube::Object& object) {
+std::string_view change_record_annotation_value(const kube::Object& object) {
   return object.annotations().find(record_annotation).value_or("");
 }
 
-// Returns a text of the form "SECONDS-WRITER.BEFORE.AFTER.NEIGHBOUR.change.keeps". The last word
-// says whether the change may shorten a retention. Release 0.3.0 would store a record with another
-// number of parts unchecked, so the writer shares a part with the seconds.
-std::string text_of_record(const ChangeRecord& record) {
+// Returns a string of the form "SECONDS-WRITER.BEFORE.AFTER.NEIGHBOUR.change.keeps". The last part
+// says whether the change may shorten a retention. WRITER is joined with a hyphen, because release
+// 0.3.0 of the webhook would not validate a record with a different number of dot-separated parts.
+std::string serialize_change_record(const ChangeRecord& record) {
   return std::to_string(record.time.time_since_epoch().count()) + '-' + record.writer + '.' +
          record.before + '.' + record.after + '.' + record.neighbour_digest +
          (record.is_undo ? ".undo" : ".change") +
@@ -49,10 +49,11 @@ std::string text_of_record(const ChangeRecord& record) {
 
 // Parses the object's record. Returns nullopt if there is none, or if the record is stale because
 // its AFTER is not `digest`, the digest of the object's files.
-std::optional<ChangeRecord> record_of(const kube::Object& object, const std::string& digest) {
+std::optional<ChangeRecord> parse_change_record(const kube::Object& object,
+                                                const std::string& digest) {
   constexpr std::size_t max_bytes = 200;
   constexpr std::size_t part_count = 6;
-  const std::string_view text = record_text_of(object).substr(0, max_bytes);
+  const std::string_view text = change_record_annotation_value(object).substr(0, max_bytes);
   const auto parts = names_in_path(text);  // This splits the text at its dots.
   if (parts.size() != part_count || parts[2] != digest) return std::nullopt;
   std::uint32_t seconds = 0;
@@ -101,8 +102,8 @@ std::string digest_of_files(const kube::Object& object) {
   return crypto::sha256_hex(hashed_text).substr(0, digits);
 }
 
-// Works out the true record of this write. The write is an undo if it restores the files from
-// before the last change, and that change is recent and was no undo itself.
+// Computes the true record of this write. The write is an undo if it restores the files from before
+// the last change, and that change is recent and was not an undo itself.
 ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
   const kube::AdmissionRequest& request = review.request;
   current_neighbour_digest_ = digest_of_neighbour(review.neighbour);
@@ -111,13 +112,13 @@ ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
                  .before = request.old_object.present() ? digest_of_files(request.old_object) : "",
                  .after = digest_of_files(request.object),
                  .neighbour_digest = current_neighbour_digest_};
-  const auto last_change = record_of(request.old_object, this_write_.before);
+  const auto last_change = parse_change_record(request.old_object, this_write_.before);
   if (!last_change || last_change->is_undo || last_change->before != this_write_.after) return;
   reverted_change_ = last_change;
   const auto age = this_write_.time - last_change->time;
-  this_write_.is_undo = age >= -max_clock_difference && age <= time_to_undo;
-  // The record of an undo names the old pair of files that a rollback returns to: `after` for this
-  // ConfigMap, and `neighbour_digest` for the neighbour.
+  this_write_.is_undo = age >= -max_clock_difference && age <= undo_window;
+  // The record of an undo identifies the old pair of files that a rollback returns to: `after` for
+  // this ConfigMap, and `neighbour_digest` for the neighbour.
   if (this_write_.is_undo) this_write_.neighbour_digest = last_change->neighbour_digest;
 }
 
@@ -126,32 +127,34 @@ ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
 bool ChangeHistory::neighbour_has_shortened_nothing() const {
   if (current_neighbour_digest_ == unread_neighbour || !reverted_change_) return false;
   const ChangeRecord& our_change = *reverted_change_;
-  const std::string& their_old_files = our_change.neighbour_digest;
-  const bool seems_unchanged = their_old_files == current_neighbour_digest_;
+  const std::string& old_neighbour_digest = our_change.neighbour_digest;
+  const bool seems_unchanged = old_neighbour_digest == current_neighbour_digest_;
 
-  // The neighbour's own record matters only if their change may have come after our change.
-  const auto their_change =
-      record_of(review_.neighbour->stored.object(), current_neighbour_digest_);
-  if (!their_change || their_change->time < our_change.time - max_clock_difference)
+  // The neighbour's record matters only if the neighbour may have changed after this ConfigMap.
+  const auto neighbour_change =
+      parse_change_record(review_.neighbour->stored.object(), current_neighbour_digest_);
+  if (!neighbour_change || neighbour_change->time < our_change.time - max_clock_difference)
     return seems_unchanged;
-  const std::string& our_files_in_their_record = their_change->neighbour_digest;
+  const std::string& our_digest_in_neighbour_record = neighbour_change->neighbour_digest;
 
   if (seems_unchanged) {
-    const bool they_changed_after_us = our_files_in_their_record == our_change.after;
-    if (!they_changed_after_us) return true;
-    if (their_change->is_undo) return true;  // They changed, and then changed back.
-    // The two records disagree. `their_old_files` may be forged, so only their record counts.
-    return their_change->shortens_nothing;
+    const bool neighbour_changed_later = our_digest_in_neighbour_record == our_change.after;
+    if (!neighbour_changed_later) return true;
+    if (neighbour_change->is_undo) return true;  // The neighbour changed, and then changed back.
+    // The two records disagree. `old_neighbour_digest` may be forged, so only the neighbour's
+    // record is trusted.
+    return neighbour_change->shortens_nothing;
   }
 
-  // Their record describes only their last change, so it proves nothing if there were several.
-  const bool they_changed_only_once = their_change->before == their_old_files;
-  if (!they_changed_only_once) return false;
-  // `helm rollback` undoes both ConfigMaps in turn. Their undo is harmless if our undo completes
-  // the old pair of files that their record names.
+  // The neighbour's record describes only its last change, so it proves nothing if there were
+  // several changes.
+  const bool neighbour_changed_once = neighbour_change->before == old_neighbour_digest;
+  if (!neighbour_changed_once) return false;
+  // `helm rollback` undoes both ConfigMaps in turn. The neighbour's undo is harmless if this undo
+  // completes the old pair of files that the neighbour's record identifies.
   const bool completes_rollback =
-      their_change->is_undo && our_files_in_their_record == this_write_.after;
-  return their_change->shortens_nothing || completes_rollback;
+      neighbour_change->is_undo && our_digest_in_neighbour_record == this_write_.after;
+  return neighbour_change->shortens_nothing || completes_rollback;
 }
 
 // Returns the patch that gives the object the correct record, or nullopt if none is needed. An
@@ -159,10 +162,10 @@ bool ChangeHistory::neighbour_has_shortened_nothing() const {
 // must have no record; this webhook's patches never remove anything, so the text is set to "".
 std::optional<kube::PatchOp> ChangeHistory::patch() const {
   const kube::Object& object = review_.request.object;
-  std::string correct_text = changes_files()
-                                 ? text_of_record(this_write_)
-                                 : std::string(record_text_of(review_.request.old_object));
-  if (record_text_of(object) == correct_text) return std::nullopt;
+  std::string correct_text =
+      changes_files() ? serialize_change_record(this_write_)
+                      : std::string(change_record_annotation_value(review_.request.old_object));
+  if (change_record_annotation_value(object) == correct_text) return std::nullopt;
   std::string path = "/metadata/annotations";
   if (!object.annotations().entries().is(kube::JsonType::object))
     return kube::PatchOp{
@@ -177,9 +180,10 @@ std::optional<kube::PatchOp> ChangeHistory::patch() const {
 bool ChangeHistory::describes_this_write(const ChangeRecord& claimed) const {
   if (!changes_files() || claimed.before != this_write_.before) return false;
   if (std::chrono::abs(claimed.time - this_write_.time) > max_clock_difference) return false;
-  // A record without a writer excuses no limit, and so claims nothing false.
+  // A record without a writer is accepted, because it cannot exempt anyone from a limit.
   if (!claimed.writer.empty() && claimed.writer != this_write_.writer) return false;
-  // A false "keeps" could excuse a loss, whereas a false "may-shorten" is harmless.
+  // Falsely claiming that no retention gets shorter could let a loss pass, whereas the opposite
+  // error is harmless.
   if (claimed.shortens_nothing && !this_write_.shortens_nothing) return false;
   if (!claimed.is_undo) return !this_write_.is_undo;
   // The age of the reverted change is not checked, because the hour may have ended between the
@@ -190,18 +194,19 @@ bool ChangeHistory::describes_this_write(const ChangeRecord& claimed) const {
 // Returns an error if the request carries a false record that a later review would believe.
 std::optional<Diagnostic> ChangeHistory::check() const {
   const kube::AdmissionRequest& request = review_.request;
-  const auto claimed = record_of(request.object, this_write_.after);
+  const auto claimed = parse_change_record(request.object, this_write_.after);
   // An unchanged record is trusted only with unchanged files. Otherwise a user could store a false
   // record first, and the files that match it in a second write.
-  const bool is_kept =
-      !changes_files() && record_text_of(request.object) == record_text_of(request.old_object);
-  if (!claimed || is_kept || describes_this_write(*claimed)) return std::nullopt;
-  // A ConfigMap from a backup carries the record of some other change. That record passes once
-  // it is too old for an undo. But a backdated record of this very change is refused: an undo of
-  // the neighbour would take this change for an old one, and ignore it.
-  const bool has_expired = this_write_.time - claimed->time > time_to_undo + max_clock_difference;
-  const bool is_of_other_change = claimed->before != this_write_.before;
-  if (has_expired && is_of_other_change) return std::nullopt;
+  const bool is_record_unchanged =
+      !changes_files() && change_record_annotation_value(request.object) ==
+                              change_record_annotation_value(request.old_object);
+  if (!claimed || is_record_unchanged || describes_this_write(*claimed)) return std::nullopt;
+  // A ConfigMap from a backup carries the record of some other change. That record passes once it
+  // is too old for an undo. But a backdated record of the current change is refused: an undo of the
+  // neighbour would mistake this change for an old one, and ignore it.
+  const bool has_expired = this_write_.time - claimed->time > undo_window + max_clock_difference;
+  const bool describes_other_change = claimed->before != this_write_.before;
+  if (has_expired && describes_other_change) return std::nullopt;
   return diagnostic(
       code::configmap_bad_record, Position(),
       std::string("the annotation ") + record_annotation + " does not describe this write",

@@ -23,26 +23,27 @@ namespace tempo_admission::policy {
 // Describes one change. `before` and `after` are digests of the ConfigMap's files.
 struct ChangeRecord {
   std::chrono::sys_seconds time = {};
-  std::string writer = {};  // This is a digest of the user's name. A record of 0.3.0 has none.
+  // A digest of the user's name. Records written by release 0.3.0 have none.
+  std::string writer = {};
   std::string before = {};
   std::string after = {};
   // This is the digest of the neighbour's files at the time of the change. The record of an undo
   // copies this digest from the record of the undone change.
   std::string neighbour_digest = {};
-  bool is_undo = false;           // The change took back the change before it.
+  bool is_undo = false;           // The change reverted the previous change.
   bool shortens_nothing = false;  // No retention gets shorter, whatever the neighbour holds.
 };
 
-// A ChangeHistory compares one update with the ConfigMap's stored record. The Review holds the
-// admission request. It must outlive this object, and its clock `now` must be set.
+// Compares one update with the record of the ConfigMap's last change. `review` holds the admission
+// request. It must outlive this object, and its clock `now` must be set.
 class ChangeHistory {
  public:
   explicit ChangeHistory(const Review& review);
 
-  // Returns whether the update restores the files from before the last change, which must be at
-  // most an hour old and no undo itself.
+  // Returns whether the update restores the files from before the last change. That change must be
+  // at most an hour old, and must not be an undo itself.
   [[nodiscard]] bool is_undo() const { return this_write_.is_undo; }
-  // For an undo, returns whether its user is known to have made the undone change.
+  // For an undo, returns whether the requesting user is known to have made the undone change.
   [[nodiscard]] bool is_by_same_writer() const {
     return reverted_change_ && !this_write_.writer.empty() &&
            reverted_change_->writer == this_write_.writer;
@@ -50,7 +51,7 @@ class ChangeHistory {
   // For an undo, returns whether the neighbour is known to keep every tenant's traces at least as
   // long as it did before the undone change.
   [[nodiscard]] bool neighbour_has_shortened_nothing() const;
-  // The caller has compared the retentions, and none gets shorter. The new record will say so.
+  // Marks the new record as shortening no retention. The caller must have compared the retentions.
   void record_no_retention_shortened() { this_write_.shortens_nothing = true; }
 
   // Returns the patch that gives the object the correct record, or nullopt if it has that already.
@@ -68,8 +69,8 @@ class ChangeHistory {
   const Review& review_;
   std::string current_neighbour_digest_;
   ChangeRecord this_write_;  // This is the true record of the update.
-  // If the update takes back the last change, this is the record of that change. It is set even if
-  // the hour for an undo is over.
+  // If the update reverts the last change, this is the record of that change. It is set even if the
+  // hour for an undo is over.
   std::optional<ChangeRecord> reverted_change_;
 };
 

@@ -16,7 +16,8 @@ namespace {
 
 // Returns whether the filter stops selecting the object only because of the new chart version.
 // `filter.chart` must be set.
-bool leaves_only_by_version(const ObjectFilter& filter, const kube::AdmissionRequest& update) {
+bool is_deselected_by_chart_version(const ObjectFilter& filter,
+                                    const kube::AdmissionRequest& update) {
   if (!selects(filter, update.old_object, update) || selects(filter, update.object, update))
     return false;
   ObjectFilter any_version = filter;
@@ -40,7 +41,7 @@ bool is_moved_by_chart_upgrade(const Review& review, const TextRule& from, const
     if (is_one_of(key, to.keys)) return false;
     return holds_key(request.old_object, key) || holds_key(request.object, key);
   };
-  return leaves_only_by_version(from.filter, request) &&
+  return is_deselected_by_chart_version(from.filter, request) &&
          selects(to.filter, request.object, request) &&
          std::ranges::none_of(from.keys, escapes_checks);
 }

@@ -9,9 +9,9 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether the update under review is such a move. The rule `from` stops selecting the
-// ConfigMap, for no other reason than the new chart version. The rule `to` selects the updated
-// ConfigMap, and checks the same files.
+// Returns whether the update under review is a chart upgrade that moves the ConfigMap from the rule
+// `from` to the rule `to`. `from` must stop selecting the ConfigMap only because of the new chart
+// version. `to` must select the updated ConfigMap, and check the same files.
 [[nodiscard]] bool is_moved_by_chart_upgrade(const Review& review, const TextRule& from,
                                              const TextRule& to);
 

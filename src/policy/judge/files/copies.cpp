@@ -1,4 +1,4 @@
-// The copy's "mark" is an annotation with the name of the original.
+// A preflight copy is marked by an annotation that holds the name of the original ConfigMap.
 #include "policy/judge/files/copies.hpp"
 
 #include <algorithm>
@@ -19,9 +19,9 @@ namespace tempo_admission::policy {
 namespace {
 
 constexpr const char* copy_annotation = "tempo-admission.io/copy-of";
-constexpr const char* copy_ending = "-preflight";
+constexpr const char* preflight_copy_suffix = "-preflight";
 
-std::string_view copy_mark_of(const kube::Object& object) {
+std::string_view copy_annotation_value(const kube::Object& object) {
   return object.annotations().find(copy_annotation).value_or("");
 }
 
@@ -37,12 +37,12 @@ bool has_separate_rule(const Review& review, std::string_view name, std::string_
 
 // Returns the name of the object's original, or "" if the object is not a valid copy.
 std::string_view original_of(const Review& review, const kube::Object& object) {
-  const std::string_view original = copy_mark_of(object);
-  // A ConfigMap that Tempo reads is real despite any mark.
+  const std::string_view original = copy_annotation_value(object);
+  // A ConfigMap that Tempo reads is never a copy, even if it has the annotation.
   if (original.empty() || !review.request.is_core("ConfigMap") ||
       review.holder.is_known_to_be_read_by_tempo())
     return std::string_view();
-  const bool has_name_of_copy = object.name() == std::string(original) + copy_ending;
+  const bool has_name_of_copy = object.name() == std::string(original) + preflight_copy_suffix;
   return has_name_of_copy && !has_separate_rule(review, object.name(), original) ? original : "";
 }
 
@@ -54,36 +54,39 @@ kube::AdmissionRequest for_original(const Review& review, kube::Operation operat
   return request;
 }
 
-// Returns an error if the request creates an invalid copy, or if an update changes the mark.
+// Returns an error if the request creates an invalid copy, or if an update changes the copy-of
+// annotation.
 std::optional<Diagnostic> check_copy_mark(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
-  const std::string_view mark = copy_mark_of(request.object);
-  const bool changes_mark = request.object.present() && mark != copy_mark_of(request.old_object);
+  const std::string_view mark = copy_annotation_value(request.object);
+  const bool changes_mark =
+      request.object.present() && mark != copy_annotation_value(request.old_object);
   if (!changes_mark || !request.is_core("ConfigMap") ||
       review.holder.is_known_to_be_read_by_tempo())
     return std::nullopt;
   // The caller sets `is_of_copy` only for a CREATE, and only if original_of() accepts the object.
   if (review.is_of_copy) return std::nullopt;
   const std::string annotation = std::string("the annotation ") + copy_annotation;
-  // Any other new ConfigMap with a mark has the wrong name, or has a separate rule for its name.
+  // Any other new ConfigMap with the annotation has the wrong name, or has a separate rule for its
+  // name.
   if (request.operation == kube::Operation::create)
     return diagnostic(code::configmap_bad_copy, Position(),
                       "a preflight copy must have the name of its original followed by " +
-                          std::string(copy_ending) +
+                          std::string(preflight_copy_suffix) +
                           ", and no policy rule may select it by that name",
                       "rename the ConfigMap, or remove " + annotation);
-  // The mark may be removed from a ConfigMap that was no valid copy.
+  // The annotation may be removed from a ConfigMap that was not a valid copy.
   if (mark.empty() && original_of(review, request.old_object).empty()) return std::nullopt;
   return diagnostic(
       code::configmap_bad_copy, Position(), "an update must not change " + annotation,
       "leave it as it is; a ConfigMap is a preflight copy only if it was created as one");
 }
 
-Diagnostic original_not_read(const Review& review, const std::string& why) {
+Diagnostic original_not_read(const Review& review, const std::string& reason) {
   return diagnostic(
       code::configmap_not_read, Position(),
       "this preflight copy was not compared with '" +
-          std::string(original_of(review, review.request.object)) + "': " + why,
+          std::string(original_of(review, review.request.object)) + "': " + reason,
       review.fetched.may_read_config_maps
           ? "lost traces are reported only when that ConfigMap is updated"
           : "to catch lost traces early, set readConfigMaps.enabled in the webhook's chart");

@@ -2,8 +2,8 @@
 // can first create a "preflight copy": a second ConfigMap with the planned contents. The webhook
 // checks the copy as if it were a write of the real ConfigMap, the "original".
 //
-// A copy is spared some checks, so a real ConfigMap must not be able to pose as one. A copy
-// therefore needs both the annotation tempo-admission.io/copy-of and the name ORIGINAL-preflight.
+// A copy skips some checks, so a real ConfigMap must not be able to pose as one. A copy therefore
+// needs both the annotation tempo-admission.io/copy-of and the name ORIGINAL-preflight.
 #pragma once
 
 #include <optional>
@@ -20,8 +20,8 @@ namespace tempo_admission::policy {
 // Returns the name of the object's original, or "" if the object is not a copy.
 [[nodiscard]] std::string_view original_of(const Review& review, const kube::Object& object);
 
-// The reviewed request must create a copy. Returns the same request with the original's name and
-// with this operation.
+// Returns the reviewed request, rewritten as `operation` on the original ConfigMap. The reviewed
+// request must create a preflight copy.
 [[nodiscard]] kube::AdmissionRequest for_original(const Review& review, kube::Operation operation);
 
 // Returns the error configmap/bad-copy if the request misuses the annotation copy-of. Only a new,
@@ -29,17 +29,19 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::optional<Diagnostic> check_copy_mark(const Review& review);
 
 // Returns the finding configmap/not-read, which says why a copy was not compared with its original.
-[[nodiscard]] Diagnostic original_not_read(const Review& review, const std::string& why);
+[[nodiscard]] Diagnostic original_not_read(const Review& review, const std::string& reason);
 
-// Returns whether the copy asks to pass unchecked if its original cannot be read. Without the
-// original, old errors would look new and be refused, which could block an urgent upgrade.
+// Returns whether the preflight copy has the label that lets it pass unchecked if its original
+// cannot be read. Without the original, old errors would look new and be refused, which could block
+// an urgent upgrade.
 [[nodiscard]] inline bool is_only_for_comparing(const kube::Object& copy) {
   return copy.labels().find("tempo-admission.io/only-compare") == "true";
 }
 
-// A preflight declaration is not a copy: it has no original, and is checked in full. It is a
-// short-lived ConfigMap that declares tenants. The chart tempo-tenants creates it as a Helm hook,
-// to learn early whether the policy allows those tenants. No real tenants are made from it.
+// Returns whether the object is a preflight declaration: a short-lived ConfigMap that declares
+// tenants. The chart tempo-tenants creates it as a Helm hook, to learn early whether the policy
+// allows those tenants. No real tenants are created from it. Unlike a preflight copy, it has no
+// original and is checked in full.
 [[nodiscard]] inline bool is_preflight_declaration(const kube::Object& object) {
   return object.name().find("-preflight") != std::string_view::npos &&
          object.annotations().find("helm.sh/hook").value_or("").starts_with("pre-");

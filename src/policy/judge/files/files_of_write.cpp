@@ -86,8 +86,8 @@ std::set<std::string> FilesOfWrite::config_keys(const ConfigMapUnderRule& config
 TempoFile FilesOfWrite::in_setup(TextFormat format, const ChosenVersion& version) {
   const Text* text = review_.setup.text(format);
   if (text == nullptr) return {.format = format};
-  auto reading = std::ranges::find_if(setup_readings_, [&](const SetupReading& known) {
-    return known.text == text && known.version.is_same_release(version);
+  auto reading = std::ranges::find_if(setup_readings_, [&](const SetupReading& cached) {
+    return cached.text == text && cached.version.is_same_release(version);
   });
   if (reading == setup_readings_.end())
     reading = setup_readings_.insert(
@@ -99,7 +99,7 @@ TempoFile FilesOfWrite::in_setup(TextFormat format, const ChosenVersion& version
                  .format = format,
                  .version = &reading->version,
                  .of_setup = &*reading};
-  // A setup does not name its files, so the usual key is assumed.
+  // A setup does not record the keys of its files, so the usual key is assumed.
   const auto rule = std::ranges::find(review_.rules, format, &TextRule::format);
   if (rule != review_.rules.end()) file.key = rule->keys.front();
   return file;
@@ -128,13 +128,13 @@ bool FilesOfWrite::is_same_installation(const ReadConfig& config) const {
 }
 
 ConfigMapUnderRule* FilesOfWrite::find_evaluation(TextFormat format) const {
-  ConfigMapUnderRule* first = nullptr;
+  ConfigMapUnderRule* first_match = nullptr;
   for (ConfigMapUnderRule* evaluation : evaluations_) {
     if (evaluation->rule.format != format) continue;
     if (evaluation->was_selected) return evaluation;
-    if (first == nullptr) first = evaluation;
+    if (first_match == nullptr) first_match = evaluation;
   }
-  return first;
+  return first_match;
 }
 
 TempoFile FilesOfWrite::in_object(TextFormat format, Side side) const {
@@ -154,16 +154,18 @@ FileChange FilesOfWrite::in_object() const {
 TempoFile FilesOfWrite::find(TextFormat format, Side side) {
   if (find_evaluation(format) != nullptr) return in_object(format, side);
   if (review_.neighbour != nullptr) return in_neighbour(format);
-  const ConfigMapUnderRule* other = find_evaluation(other_format(format));
-  return other != nullptr ? in_setup(format, other->new_version) : TempoFile{.format = format};
+  const ConfigMapUnderRule* other_evaluation = find_evaluation(other_format(format));
+  return other_evaluation != nullptr ? in_setup(format, other_evaluation->new_version)
+                                     : TempoFile{.format = format};
 }
 
 std::optional<FileChange> FilesOfWrite::complete_with_neighbour(const FileChange& change) const {
   Neighbour& neighbour = *review_.neighbour;
-  // The rules are done with the stored files, so their unused budget helps with a large neighbour.
+  // The rules have finished checking the stored files, so the remaining budget for those files can
+  // be spent on a large neighbour.
   neighbour.effort.take_rest_of(readings_.before.effort());
   const TempoFile fetched = in_neighbour(neighbour.rule.format);
-  const FileChange completed = change.with(fetched);
+  const FileChange completed = change.with_unchanged_file(fetched);
   if (fetched.is_present() && !completed.after.is_unreadable()) return completed;
   neighbour.should_report_unread = true;
   return std::nullopt;

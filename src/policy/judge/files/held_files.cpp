@@ -30,7 +30,7 @@ bool is_checked_by_some_rule(const Review& review, std::string_view key) {
 }
 
 // Makes the rule check this key, whatever labels the object has.
-void point_at_key(const std::string& key, TextRule& rule) {
+void retarget_rule_to_key(const std::string& key, TextRule& rule) {
   rule.filter.drop_selector();
   rule.keys = {key};
 }
@@ -38,19 +38,20 @@ void point_at_key(const std::string& key, TextRule& rule) {
 // Adapts the rules to the files in a Kubernetes object. `question` has the request, and its
 // `holder.keys` has the data key from which Tempo reads each kind of file. If no rule checks such a
 // key, all rules for that kind of file are pointed at the key.
-void adapt_to_mounted_keys(const Model& model, const Question& question,
-                           std::vector<TextRule>& rules) {
+void adapt_rules_to_mounted_keys(const Model& model, const Question& question,
+                                 std::vector<TextRule>& rules) {
   const Review with_original_rules{question, model};
   for (const auto& [format, key] : question.holder.keys) {
     if (is_checked_by_some_rule(with_original_rules, key)) continue;
     for (TextRule& rule : rules)
-      if (rule.format == format) point_at_key(key, rule);
+      if (rule.format == format) retarget_rule_to_key(key, rule);
   }
 }
 
-// A file on disk is in no object yet. Its "planned object" is the ConfigMap that a chart or
-// kustomize will make of the file. Returns that object in the form that selectors read.
-std::string json_of(const kube::PlannedObject& planned) {
+// Returns the name and labels of the planned object as JSON, so that selectors can be matched
+// against it. A planned object is the ConfigMap that a chart or kustomize will generate from a file
+// on disk.
+std::string planned_object_json(const kube::PlannedObject& planned) {
   TextBuffer out;
   JsonWriter json(out);
   json.begin_object().begin_object("metadata").text("name", planned.name).begin_object("labels");
@@ -59,9 +60,10 @@ std::string json_of(const kube::PlannedObject& planned) {
   return out.take();
 }
 
-// Returns the filter without its conditions on what is not yet known of the planned object.
-ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& planned,
-                           std::string_view namespace_name) {
+// Returns the filter without the conditions that cannot be tested yet, because the planned object's
+// name, namespace or labels are unknown.
+ObjectFilter drop_undecidable_conditions(ObjectFilter filter, const kube::PlannedObject& planned,
+                                         std::string_view namespace_name) {
   if (planned.name.empty()) filter.names.clear();
   if (namespace_name.empty()) filter.namespaces.clear();
   const bool knows_chart = planned.labels.contains(std::string(helm_chart_label));
@@ -83,7 +85,7 @@ ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& plann
 std::vector<std::size_t> find_rules_for_planned_object(const Model& model, TextFormat format,
                                                        const kube::PlannedObject& planned,
                                                        std::string_view namespace_name) {
-  const std::string json = json_of(planned);
+  const std::string json = planned_object_json(planned);
   kube::JsonReader reader;
   const kube::Object object(reader.read({json}).value_or(kube::JsonValue()));
   kube::AdmissionRequest request;
@@ -93,7 +95,7 @@ std::vector<std::size_t> find_rules_for_planned_object(const Model& model, TextF
   for (std::size_t index = 0; index < model.texts.size(); ++index) {
     const TextRule& rule = model.texts[index];
     if (rule.format != format || rule.mode == Mode::off) continue;
-    ObjectFilter filter = known_part_of(rule.filter, planned, namespace_name);
+    ObjectFilter filter = drop_undecidable_conditions(rule.filter, planned, namespace_name);
     const bool may_have_key = planned.key.empty() || is_one_of(planned.key, rule.keys);
     if (may_have_key && selects(filter, object, request)) full_matches.push_back(index);
     filter.drop_selector();
@@ -104,10 +106,10 @@ std::vector<std::size_t> find_rules_for_planned_object(const Model& model, TextF
 
 namespace {
 
-// Only a rule can report a file's errors. So this makes up a rule for a file outside the policy's
-// reach, as in an exempt namespace. The rule only warns, since the policy would not refuse the
-// file.
-TextRule fallback_rule_for(TextFormat format, const std::string& key) {
+// Creates a rule for a file that the policy does not cover, as in an exempt namespace, because
+// errors can only be reported under a rule. The rule only warns, since the policy would not refuse
+// the file.
+TextRule make_warning_only_rule(TextFormat format, const std::string& key) {
   TextRule rule;
   rule.name = to_string(format);
   rule.mode = Mode::warn;
@@ -117,15 +119,16 @@ TextRule fallback_rule_for(TextFormat format, const std::string& key) {
   return rule;
 }
 
-// Adapts the rules to a file that is in no object yet. If no selecting rule covers the request's
-// operation, the fallback rule is added.
-void adapt_to_lone_file(const Model& model, const Question& question,
-                        std::vector<TextRule>& rules) {
+// Adapts the rules to a file that is not in a Kubernetes object yet. If no rule that selects the
+// file covers the request's operation, a rule that only warns is added.
+void adapt_rules_to_standalone_file(const Model& model, const Question& question,
+                                    std::vector<TextRule>& rules) {
   const Holder& holder = question.holder;
-  const auto& [format, key] = *holder.keys.begin();  // A lone file has exactly one key.
+  const auto& [format, key] = *holder.keys.begin();  // A standalone file has exactly one key.
   const kube::AdmissionRequest& request = question.request;
   std::vector<std::size_t> selecting_indexes;
-  // If the file's namespace is unknown, the request has a placeholder, which must not exempt it.
+  // If the file's namespace is unknown, the request has a placeholder namespace, which must not
+  // make the file exempt.
   const bool is_file_exempt = holder.has_namespace && is_exempt(model.exempt, request);
   if (!is_file_exempt)
     selecting_indexes = find_rules_for_planned_object(
@@ -140,7 +143,7 @@ void adapt_to_lone_file(const Model& model, const Question& question,
     rule.filter = {.operations = rule.filter.operations};
     is_covered |= covers(rule.filter, request.operation);
   }
-  if (!is_covered) rules.push_back(fallback_rule_for(format, key));
+  if (!is_covered) rules.push_back(make_warning_only_rule(format, key));
 }
 
 }  // namespace
@@ -148,9 +151,9 @@ void adapt_to_lone_file(const Model& model, const Question& question,
 std::vector<TextRule> rules_for_holder(const Model& model, const Question& question) {
   std::vector<TextRule> rules = model.texts;
   if (question.holder.is == Holder::Is::object)
-    adapt_to_mounted_keys(model, question, rules);
+    adapt_rules_to_mounted_keys(model, question, rules);
   else
-    adapt_to_lone_file(model, question, rules);
+    adapt_rules_to_standalone_file(model, question, rules);
   return rules;
 }
 

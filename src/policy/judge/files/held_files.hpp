@@ -1,6 +1,6 @@
 // A rule of the policy normally finds Tempo's files by a ConfigMap's labels and data keys. But a
-// file may be known to be Tempo's anyway, because Tempo mounts it or a chart makes it. These
-// functions see to it that such a file is checked even if its labels and its key match no rule.
+// file may be known to be Tempo's anyway, because Tempo mounts it or a chart generates it. These
+// functions ensure that such a file is checked even if its labels and its key match no rule.
 #pragma once
 
 #include <cstddef>
@@ -15,10 +15,10 @@
 
 namespace tempo_admission::policy {
 
-// Returns the rules for a file that is in no ConfigMap yet, as indexes into `model.texts`. `format`
-// is the kind of file, such as tempo.yaml. The rules are matched against `planned`, the ConfigMap
-// that a chart or kustomize will make. If no rule matches, a second search ignores label selectors
-// and keys. Pass an empty namespace if the namespace is unknown.
+// Returns the rules for a file that is not in a ConfigMap yet, as indexes into `model.texts`.
+// `format` is the kind of file, such as tempo.yaml. The rules are matched against `planned`, the
+// ConfigMap that a chart or kustomize will generate. If no rule matches, a second search ignores
+// label selectors and keys. Pass an empty namespace if the namespace is unknown.
 [[nodiscard]] std::vector<std::size_t> find_rules_for_planned_object(
     const Model& model, TextFormat format, const kube::PlannedObject& planned,
     std::string_view namespace_name);

@@ -26,15 +26,15 @@
 namespace tempo_admission::policy {
 namespace {
 
-// This cheap search spares most files from being parsed.
-bool mentions_legacy(std::string_view config) {
+// This cheap search avoids parsing most files.
+bool mentions_legacy_setting(std::string_view config) {
   return config.find("enable_legacy_overrides") != std::string_view::npos;
 }
 
 // Returns the options for parsing a tempo.yaml just like the files of the reviewed ConfigMap: for
 // the same version of Tempo, with the same expansion of ${VARIABLES}, and within the same budget of
 // work.
-tempo::ConfigSettings parse_options_like(const ConfigMapUnderRule& config_map) {
+tempo::ConfigSettings config_parse_options_for(const ConfigMapUnderRule& config_map) {
   tempo::ConfigSettings options{
       config_map.review.terms.budget_and_cache.given_to(config_map.new_version.process())};
   options.expand_env = config_map.readings.after.expands_variables();
@@ -43,47 +43,47 @@ tempo::ConfigSettings parse_options_like(const ConfigMapUnderRule& config_map) {
 
 // The setup has the tempo.yaml and the containers' flags that are known in advance, for example
 // from the manifests in a repository. EffectiveConfig combines the file with the flags.
-bool is_enabled_by_setup(const ConfigMapUnderRule& config_map) {
+bool is_legacy_enabled_by_setup(const ConfigMapUnderRule& config_map) {
   const Setup& setup = config_map.review.setup;
-  const tempo::ConfigSettings options = parse_options_like(config_map);
+  const tempo::ConfigSettings options = config_parse_options_for(config_map);
   tempo::ConfigSources sources{.version = options.version, .containers = setup.containers};
   tempo::ConfigContents contents;
   const TempoFile config = config_map.files.in_setup(TextFormat::config, config_map.new_version);
-  if (config.is_present() && mentions_legacy(config.of_setup->text->bytes)) {
+  if (config.is_present() && mentions_legacy_setting(config.of_setup->text->bytes)) {
     contents = tempo::config_contents(config.of_setup->text->bytes, options);
     sources.layers = {make_config_layer(contents)};
   }
   return tempo::EffectiveConfig(std::move(sources)).allows_flat_tenants();
 }
 
-// Returns whether the setting gets the benefit of the doubt. The neighbour's new contents may not
-// be stored yet: Helm creates the overrides first, and a dry run stores nothing.
+// Returns whether to assume that enable_legacy_overrides is on, because the neighbour's new
+// tempo.yaml may not be stored yet: Helm creates the overrides first, and a dry run stores nothing.
 bool may_assume_legacy_setting(const Neighbour& neighbour, const kube::AdmissionRequest& request) {
-  // Only the review of the workload catches a wrong assumption, so with `workloadMode: off`
-  // nothing does.
+  // The assumption is made only under `strictUpdates`, because the review of the workload must
+  // later catch a wrong one.
   if (!neighbour.is_guarded) return false;
   const bool is_created_first =
       request.operation == kube::Operation::create && neighbour.stored.is_absent();
   return is_created_first || request.dry_run;
 }
 
-bool is_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
+bool is_legacy_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
   const Review& review = config_map.review;
   if (review.neighbour == nullptr) return false;
   if (may_assume_legacy_setting(*review.neighbour, config_map.request)) return true;
   const TempoFile config = config_map.files.in_neighbour(TextFormat::config);
-  if (config.text == nullptr || !mentions_legacy(config.text->text())) return false;
+  if (config.text == nullptr || !mentions_legacy_setting(config.text->text())) return false;
   const auto& parsed_config =
       config.readings->config_contents(*config.text, config_map.new_version);
   return parsed_config.effective().allows_flat_tenants();
 }
 
 bool has_config_in_same_object(const Review& review) {
-  const auto is_held = [&](const std::string& key) {
+  const auto is_in_object = [&](const std::string& key) {
     return holds_key(review.request.object, key);
   };
   return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
-    return rule.format == TextFormat::config && std::ranges::any_of(rule.keys, is_held);
+    return rule.format == TextFormat::config && std::ranges::any_of(rule.keys, is_in_object);
   });
 }
 
@@ -96,9 +96,8 @@ bool may_overlook_legacy_setting(const Review& review) {
   return is_from_api_server && !is_stated_by_policy && !has_config_in_same_object(review);
 }
 
-// If the neighbour's tempo.yaml could not be read, this sets `should_report_unread`. That flag adds
-// a message about the failed read to the webhook's response.
-void tell_user_if_unread(Neighbour& neighbour) {
+// Makes the webhook's response mention the failure if the neighbour's tempo.yaml could not be read.
+void request_report_if_unread(Neighbour& neighbour) {
   const bool is_too_large = neighbour.effort.is_spent();
   if (neighbour.is_unread || is_too_large) neighbour.should_report_unread = true;
 }
@@ -106,7 +105,7 @@ void tell_user_if_unread(Neighbour& neighbour) {
 }  // namespace
 
 bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map) {
-  return is_enabled_by_setup(config_map) || is_enabled_by_neighbour(config_map);
+  return is_legacy_enabled_by_setup(config_map) || is_legacy_enabled_by_neighbour(config_map);
 }
 
 std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
@@ -115,12 +114,13 @@ std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
   if (problem.code != code::overrides_legacy_format.code || !may_overlook_legacy_setting(review))
     return std::nullopt;
   // An unread neighbour may be the reason why the setting was overlooked.
-  if (review.neighbour != nullptr) tell_user_if_unread(*review.neighbour);
-  Diagnostic advised = problem;
-  advised.hint.insert(0,
-                      "if Tempo runs with enable_legacy_overrides, set 'tempo.legacyOverrides' to "
-                      "true in the webhook's policy; otherwise ");
-  return advised;
+  if (review.neighbour != nullptr) request_report_if_unread(*review.neighbour);
+  Diagnostic problem_with_hint = problem;
+  problem_with_hint.hint.insert(
+      0,
+      "if Tempo runs with enable_legacy_overrides, set 'tempo.legacyOverrides' to "
+      "true in the webhook's policy; otherwise ");
+  return problem_with_hint;
 }
 
 }  // namespace tempo_admission::policy

@@ -17,12 +17,12 @@ namespace tempo_admission::policy {
 // config_map.choose_versions() first, to decide which version of Tempo reads the files.
 [[nodiscard]] bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map);
 
-// A complaint about the flat format may be a false alarm, because the webhook cannot always see the
-// setting. For such a `problem`, this returns a copy with a way out in its hint: the user can state
-// the setting in the policy. For any other problem, it returns nullopt.
+// If `problem` reports the legacy format and the webhook may have missed the setting that allows
+// it, returns a copy whose hint tells the user to state the setting in the policy. Otherwise
+// returns nullopt.
 //
-// The false alarm may come from a failure to read the ConfigMap with tempo.yaml. In that case, the
-// function also makes the webhook's response mention the failure.
+// If the setting may have been missed because the ConfigMap with tempo.yaml could not be read, this
+// function also makes the webhook's response mention that failure.
 [[nodiscard]] std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                                      const Diagnostic& problem);
 

@@ -29,13 +29,13 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The neighbour's budget of work is that of the reviewed files, divided by this.
+// The neighbour's work budget is the budget for the reviewed files, divided by this number.
 constexpr std::uint64_t neighbour_budget_divisor = 4;
 
-// Files are always read under a rule of the policy, so this makes up a rule for the neighbour. The
-// rule only lists the data keys to try: first the keys of the policy's rules for that kind of file,
-// and then the key that Tempo's charts use.
-TextRule rule_for_neighbour(const Review& review, TextFormat format) {
+// Creates a synthetic rule for the neighbour, because files are always read under a rule. The rule
+// only lists the data keys to try: first the keys of the policy's rules for that kind of file, and
+// then the key that Tempo's charts use.
+TextRule make_rule_for_neighbour(const Review& review, TextFormat format) {
   TextRule joint_rule;
   joint_rule.format = format;
   for (const TextRule& rule : review.rules)
@@ -45,37 +45,39 @@ TextRule rule_for_neighbour(const Review& review, TextFormat format) {
   return joint_rule;
 }
 
-// Returns the name of the ConfigMap with the wanted file, from the first source that has one:
+// Returns the name of the ConfigMap with the needed file, from the first source that has one:
 // 1. the pairs that the policy (`review.model`) lists in tempo.neighbours;
 // 2. an annotation, which the chart tempo-tenants puts on its overrides;
 // 3. the convention of the chart tempo-distributed, which pairs NAME-config with NAME-runtime.
-std::optional<NeighbourName> find_neighbour_name(const Review& review, TextFormat wanted) {
+std::optional<NeighbourName> find_neighbour_name(const Review& review, TextFormat needed_format) {
   std::string_view reviewed_name = review.request.name;
-  const bool wants_config = wanted == TextFormat::config;
+  const bool wants_config = needed_format == TextFormat::config;
   for (const auto& [config, overrides] : review.model.tempo.neighbours)
     if (reviewed_name == (wants_config ? overrides : config))
       return NeighbourName{.name = wants_config ? config : overrides,
-                           .format = wanted,
+                           .format = needed_format,
                            .paired_by = PairedBy::policy};
   const auto annotated_name =
       review.request.object.annotations().find("tempo-admission.io/tempo-config");
   if (wants_config && kube::is_dns_subdomain(annotated_name.value_or("")))
-    return NeighbourName{
-        .name = std::string(*annotated_name), .format = wanted, .paired_by = PairedBy::annotation};
-  const std::string_view ending = wants_config ? "-runtime" : "-config";
-  if (!reviewed_name.ends_with(ending)) return std::nullopt;
-  reviewed_name.remove_suffix(ending.size());
+    return NeighbourName{.name = std::string(*annotated_name),
+                         .format = needed_format,
+                         .paired_by = PairedBy::annotation};
+  const std::string_view suffix = wants_config ? "-runtime" : "-config";
+  if (!reviewed_name.ends_with(suffix)) return std::nullopt;
+  reviewed_name.remove_suffix(suffix.size());
   return NeighbourName{.name = std::string(reviewed_name) + (wants_config ? "-config" : "-runtime"),
-                       .format = wanted,
+                       .format = needed_format,
                        .paired_by = PairedBy::chart_names};
 }
 
 // Returns whether the object has a file of this kind that a rule of the policy checks.
 bool holds_selected_file(const Review& review, const kube::Object& object, TextFormat format) {
-  const auto is_held = [&](const std::string& key) { return holds_key(object, key); };
+  const auto is_in_object = [&](const std::string& key) { return holds_key(object, key); };
   return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
     return rule.format == format && rule.mode != Mode::off &&
-           selects(rule.filter, object, review.request) && std::ranges::any_of(rule.keys, is_held);
+           selects(rule.filter, object, review.request) &&
+           std::ranges::any_of(rule.keys, is_in_object);
   });
 }
 
@@ -125,7 +127,7 @@ Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
     : name(identity.name),
       paired_by(identity.paired_by),
       stored(review.fetched, name),
-      rule(rule_for_neighbour(review, identity.format)),
+      rule(make_rule_for_neighbour(review, identity.format)),
       effort(review.model.text_steps / neighbour_budget_divisor),
       is_guarded(review.model.has_strict_updates) {}
 
@@ -160,8 +162,8 @@ NeighbourFile::NeighbourFile(const Review& review, Variables variables)
   // Stored overrides may be in the legacy format. Their retentions count even if the new tempo.yaml
   // forbids that format, so it is always accepted here.
   version.enables_legacy = true;
-  const ConfigMapText* first = readings.first_text(review.neighbour->rule);
-  if (first != nullptr && !first->fault) text = first;
+  const ConfigMapText* first_file = readings.first_text(review.neighbour->rule);
+  if (first_file != nullptr && !first_file->fault) text = first_file;
   review.neighbour->is_unread = text == nullptr;
 }
 

@@ -25,7 +25,7 @@ namespace tempo_admission::policy {
 // Says how the two ConfigMaps are known to belong together, in order of precedence.
 enum class PairedBy : std::uint8_t {
   policy,      // The policy lists the pair in tempo.neighbours.
-  annotation,  // An annotation on the ConfigMap with the overrides names the other ConfigMap.
+  annotation,  // An annotation on the overrides ConfigMap refers to the other ConfigMap.
   chart_names  // The names are NAME-config and NAME-runtime, as in the chart tempo-distributed.
 };
 
@@ -49,7 +49,7 @@ struct NeighbourFile {
   NeighbourFile(const Review& review, Variables variables);
 
   Readings readings;                    // Parses the file on demand, and keeps the results.
-  ChosenVersion version;                // Tempo's version, going by the neighbour's own label.
+  ChosenVersion version;                // Tempo's version, according to the neighbour's label.
   const ConfigMapText* text = nullptr;  // Null if the file is missing or cannot be unpacked.
 };
 
@@ -67,12 +67,13 @@ struct Neighbour {
   std::string name;
   PairedBy paired_by;
   FetchedObject stored;  // The ConfigMap, or the reason why it could not be fetched.
-  TextRule rule;  // A made-up rule that only gives the format and the possible keys of the file.
+  TextRule rule;  // A synthetic rule that only gives the format and the possible keys of the file.
   // The neighbour has its own budget of work, so that a huge neighbour cannot keep the reviewed
   // object from being checked.
   Effort effort;
   // True if the policy has `strictUpdates`. A check may then rely on the neighbour's contents,
-  // because a loss that shows only with both files then counts like any other.
+  // because an edit of the neighbour that loses traces is refused, even if only both files together
+  // show the loss.
   bool is_guarded;
 
   // read_neighbour_file() caches its results here, and sets `is_unread` if a result has no text.
@@ -80,7 +81,7 @@ struct Neighbour {
   bool is_unread = false;
 
   // A check sets this flag if its verdict depends on the file, and it could not read all of the
-  // file. Only then does remark() tell the user.
+  // file. Only then does remark() report the failure.
   bool should_report_unread = false;
 };
 

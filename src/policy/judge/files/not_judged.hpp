@@ -1,6 +1,6 @@
 // A rule of the policy checks a file only if the rule selects the ConfigMap and lists the file's
 // data key. A user may wonder why a file such as "overrides.yaml" went unchecked. These functions
-// put the reason into words.
+// explain the reason.
 #pragma once
 
 #include <optional>
@@ -14,9 +14,9 @@
 
 namespace tempo_admission::policy {
 
-// The filter has a rule's conditions on an object, such as its labels and namespace. If the
-// request's object misses a condition, this returns words to follow the rule's name, such as "is
-// for other namespaces". Returns "" if the object meets all conditions.
+// Describes the condition of a rule's filter that the request's object fails, such as its labels or
+// namespace. The result is a phrase to append to the rule's name, such as "is for other
+// namespaces". Returns "" if the object meets all conditions.
 [[nodiscard]] std::string missed_condition(const ObjectFilter& filter,
                                            const kube::AdmissionRequest& request);
 

@@ -21,25 +21,28 @@
 namespace tempo_admission::policy {
 namespace {
 
-// No budget of work covers this search. docs/limits.md lists these two.
+// The work budget does not cover the search of other keys, so these two limits bound it. Both are
+// listed in docs/limits.md.
 constexpr std::size_t max_other_keys = 16;
 constexpr std::size_t max_other_file_bytes = 8U << 10;
 
-std::optional<TextFormat> evident_format_of(std::string_view text) {
+std::optional<TextFormat> recognize_file_format(std::string_view text) {
   using Kind = tempo::Recognition::Kind;
-  const tempo::Recognition file = tempo::recognize(text.substr(0, max_other_file_bytes));
-  if (file.kind == Kind::overrides) return TextFormat::overrides;
-  if (file.kind == Kind::config && file.is_evident) return TextFormat::config;
+  const tempo::Recognition recognition = tempo::recognize(text.substr(0, max_other_file_bytes));
+  if (recognition.kind == Kind::overrides) return TextFormat::overrides;
+  if (recognition.kind == Kind::config && recognition.is_evident) return TextFormat::config;
   return std::nullopt;
 }
 
-bool is_spare(const FileUnderOtherKey& file, const kube::AdmissionRequest& request) {
+bool is_unused_duplicate_file(const FileUnderOtherKey& file,
+                              const kube::AdmissionRequest& request) {
   const auto config = request.object.data().find("tempo.yaml");
   if (file.format == TextFormat::config) return config.has_value();
-  // A volume's `items` may give the only file of tenants another name.
-  const bool is_named =
+  // Without an overrides.yaml, this file may be the one that Tempo reads, because a volume's
+  // `items` can mount it under another name.
+  const bool is_referenced_by_config =
       config && config->find('/' + std::string(file.key)) != std::string_view::npos;
-  return !is_named && request.object.data().contains("overrides.yaml");
+  return !is_referenced_by_config && request.object.data().contains("overrides.yaml");
 }
 
 }  // namespace
@@ -53,8 +56,8 @@ std::vector<FileUnderOtherKey> files_under_other_keys(const Review& review) {
     if (is_one_of(key, {"tempo.yaml", "overrides.yaml"})) continue;
     if (++other_keys > max_other_keys) break;
     if (request.old_object.data().find(key) == value.string()) continue;
-    const auto format = evident_format_of(value.string_or_empty());
-    if (format && !is_spare({key, *format}, request) &&
+    const auto format = recognize_file_format(value.string_or_empty());
+    if (format && !is_unused_duplicate_file({key, *format}, request) &&
         is_under_other_key(review.model, request, key, *format))
       files.push_back({key, *format});
   }

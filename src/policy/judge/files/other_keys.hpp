@@ -1,4 +1,4 @@
-// Finds Tempo's files under keys that no rule checks, beside a file that a rule does check.
+// Finds Tempo's files under data keys that no rule checks, in a ConfigMap that a rule does select.
 #pragma once
 
 #include <string_view>
@@ -15,12 +15,14 @@ struct FileUnderOtherKey {
   TextFormat format = TextFormat::config;
 };
 
-// Returns those that the request creates or changes. A spare copy of a checked file is left out,
-// and so is every file if a container shows which ones Tempo reads.
+// Returns the Tempo files that the request creates or changes under keys that no rule checks.
+// Unused duplicates of a checked file are omitted. Returns no files if a container's mounts already
+// show which files Tempo reads.
 [[nodiscard]] std::vector<FileUnderOtherKey> files_under_other_keys(const Review& review);
 
-// Warns the writer of each. A command lists them as not judged, so it only loses its verdict that
-// Tempo loads the ConfigMap.
+// In the webhook, adds a warning for each result of files_under_other_keys(). The offline commands
+// already list those files as not checked, so for them this only withdraws the verdict that Tempo
+// loads the ConfigMap.
 void note_files_under_other_keys(const Review& review, Decision& decision);
 
 }  // namespace tempo_admission::policy

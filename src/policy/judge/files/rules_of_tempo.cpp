@@ -25,9 +25,9 @@ bool selects_reviewed_object(const TextRule& rule, const Review& review,
   if (!review.holder.is_known_to_be_read_by_tempo())
     return selects(rule.filter, object, review.request);
   ObjectFilter filter = rule.filter;
-  // The object need not prove by the label app.kubernetes.io/name that it is Tempo's.
+  // The object is known to be Tempo's, so it does not need the label app.kubernetes.io/name.
   filter.drop_name_requirement();
-  // A manifest in a repository may name no namespace, and could then be deployed to any.
+  // A manifest in a repository may have no namespace, and could then be deployed to any.
   if (!review.holder.has_namespace) filter.namespaces.clear();
   return selects(filter, object, review.request);
 }
@@ -46,19 +46,19 @@ bool selects_neighbour(const TextRule& rule, const Review& review, const kube::O
   return selects(filter, stored.present() ? stored : object, review.request);
 }
 
-// Returns whether the rule is for the usual key, or for the file name in `path`. A rule for any
-// other key may be about files that this Tempo never reads.
-bool is_for_file_at(std::string_view path, const TextRule& rule) {
+// Returns whether the rule checks the key "overrides.yaml", or the file name in `path`. A rule for
+// any other key may be about files that this installation never reads.
+bool covers_overrides_path(std::string_view path, const TextRule& rule) {
   return is_one_of("overrides.yaml", rule.keys) ||
          is_one_of(path.substr(path.rfind('/') + 1), rule.keys);
 }
 
-bool limits_tenants(const TextRule& rule) {
+bool has_active_tenant_limits(const TextRule& rule) {
   return rule.format == TextFormat::overrides && rule.mode != Mode::off && !rule.limits.empty();
 }
 
-// Returns the indexes of the rules that select the object with the overrides file, if the caller
-// has named that object. The offline command `check` and the review of a workload can name it,
+// Returns the indexes of the rules that select the object with the overrides file, if the setup
+// identifies that object. The offline command `check` and the review of a workload can identify it,
 // because they see how Tempo is set up. The review of a ConfigMap cannot.
 std::vector<std::size_t> rules_of_known_overrides_object(const Review& review) {
   const auto& overrides_object = review.setup.overrides_object;
@@ -74,19 +74,20 @@ std::vector<std::size_t> rules_of_known_overrides_object(const Review& review) {
 std::vector<std::size_t> find_applicable_tenant_rules(const Review& review,
                                                       const kube::Object& object,
                                                       std::string_view overrides_path) {
-  // If a manifest names no namespace, the request has a guessed one, which must not exempt it.
+  // If a manifest has no namespace, the request has a guessed one, which must not make the manifest
+  // exempt.
   if (review.holder.has_namespace && is_exempt(review.model.exempt, review.request)) return {};
   const std::vector<std::size_t> known_indexes = rules_of_known_overrides_object(review);
   std::vector<std::size_t> rule_indexes;
   for (std::size_t index = 0; index < review.model.texts.size(); ++index) {
     const TextRule& rule = review.model.texts[index];
-    if (!limits_tenants(rule)) continue;
+    if (!has_active_tenant_limits(rule)) continue;
     const bool is_for_this_operation = review.is_covered_by(rule.filter);
     if (!is_for_this_operation) continue;
     const bool selects_either_object =
         selects_reviewed_object(rule, review, object) || selects_neighbour(rule, review, object);
     if (std::ranges::count(known_indexes, index) > 0 ||
-        (selects_either_object && is_for_file_at(overrides_path, rule)))
+        (selects_either_object && covers_overrides_path(overrides_path, rule)))
       rule_indexes.push_back(index);
   }
   return rule_indexes;

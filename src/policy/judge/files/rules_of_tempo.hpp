@@ -13,12 +13,12 @@
 
 namespace tempo_admission::policy {
 
-// `object` is the reviewed ConfigMap, and holds at least one of Tempo's two files. A tenant rule
-// applies if it selects either `object` or the ConfigMap with the other file. Returns these rules
-// as indexes into `review.model.texts`, the list of the policy's rules for files.
+// Returns the tenant rules that select either `object` or the ConfigMap with Tempo's other file, as
+// indexes into `review.model.texts`. `object` is the reviewed ConfigMap, and holds at least one of
+// Tempo's two files.
 //
 // `overrides_path` is where tempo.yaml expects the overrides file, and may be empty. The path shows
-// whether a rule for an unusual data key, such as "limits.yaml", is about this Tempo.
+// whether a rule for an unusual data key, such as "limits.yaml", applies to this installation.
 [[nodiscard]] std::vector<std::size_t> find_applicable_tenant_rules(
     const Review& review, const kube::Object& object, std::string_view overrides_path);
 

@@ -31,15 +31,16 @@ bool holds_file_of_rule(const TextRule& rule, const kube::Object& object) {
   });
 }
 
-bool is_new_object_under(const TextRule& rule, const kube::AdmissionRequest& request) {
+bool rule_selects_new_object(const TextRule& rule, const kube::AdmissionRequest& request) {
   return request.operation != kube::Operation::remove && request.object.present() &&
          selects(rule.filter, request.object, request) && holds_file_of_rule(rule, request.object);
 }
 
-// The filter must select the stored object, but the file may be in either object. Otherwise an
-// update could add a file and remove the selected label at once, and the file would go unchecked.
-// Tempo would still read it, because pods mount a ConfigMap by name.
-bool is_stored_object_under(const TextRule& rule, const kube::AdmissionRequest& request) {
+// Returns whether the filter selects the stored object, and the stored or the new object has the
+// rule's file. Both objects are searched, or else an update could add a file and remove the
+// selected label at once, and the file would go unchecked. Tempo would still read it, because pods
+// mount a ConfigMap by name.
+bool rule_selects_stored_object(const TextRule& rule, const kube::AdmissionRequest& request) {
   const auto& stored = request.old_object;
   if (!stored.present() || !selects(rule.filter, stored, request)) return false;
   const bool new_object_has_file =
@@ -68,7 +69,7 @@ const TextRule* rule_before_upgrade(const Review& review, const TextRule& rule) 
 bool is_for_request(const TextRule& rule, const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   if (rule.mode == Mode::off || !review.is_covered_by(rule.filter)) return false;
-  // Only some kinds of file are checked in Secrets too. Each of them names a webhook for Secrets.
+  // Only some kinds of file are checked in Secrets too: the kinds that have a `secrets_webhook`.
   if (request.is_core("Secret") && kind_of(rule.format).secrets_webhook.name == nullptr)
     return false;
   return request.operation != kube::Operation::remove || judges_deletion(rule);
@@ -78,8 +79,8 @@ bool is_for_request(const TextRule& rule, const Review& review) {
 // under the rule. Returns nullopt if the rule has nothing to check.
 std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRule& rule,
                                              FilesOfWrite& files) {
-  const bool was_selected = is_stored_object_under(rule, review.request);
-  const bool is_selected = is_new_object_under(rule, review.request);
+  const bool was_selected = rule_selects_stored_object(rule, review.request);
+  const bool is_selected = rule_selects_new_object(rule, review.request);
   if (!was_selected && !is_selected) return std::nullopt;
   ConfigMapUnderRule config_map{.review = review,
                                 .rule = rule,

@@ -19,7 +19,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-const ReadConfig& parsed_config_of(SetupReading& reading) {
+const ReadConfig& parse_setup_config_once(SetupReading& reading) {
   if (reading.config) return *reading.config;
   ReadConfig& parsed = reading.config.emplace();
   tempo::ConfigSettings settings{reading.process};
@@ -42,7 +42,7 @@ bool TempoFile::is_unreadable() const {
 
 bool TempoFile::is_refused() const {
   if (format == TextFormat::overrides) return tenants().tempo_accepts == false;
-  if (of_setup != nullptr) return !parsed_config_of(*of_setup).contents.is_decoded;
+  if (of_setup != nullptr) return !parse_setup_config_once(*of_setup).contents.is_decoded;
   if (text == nullptr || accepted_by_tempo(readings->config(*text, *version)) != false)
     return false;
   return !readings->expands_variables() ||
@@ -65,7 +65,7 @@ bool TempoFile::has_same_text(const TempoFile& other) const {
 
 const ReadConfig* TempoFile::config() const {
   if (of_setup != nullptr) {
-    const ReadConfig& parsed = parsed_config_of(*of_setup);
+    const ReadConfig& parsed = parse_setup_config_once(*of_setup);
     return parsed.as_tenant.fields.empty() && is_refused() ? nullptr : &parsed;
   }
   if (text == nullptr || text->fault) return nullptr;
@@ -95,9 +95,9 @@ void TempoFile::add_to(tempo::ConfigSources& sources) const {
   }
 }
 
-FilePair FilePair::with(const TempoFile& other) const {
+FilePair FilePair::with_file(const TempoFile& replacement) const {
   FilePair files = *this;
-  (other.format == TextFormat::config ? files.config : files.overrides) = other;
+  (replacement.format == TextFormat::config ? files.config : files.overrides) = replacement;
   return files;
 }
 
@@ -112,23 +112,24 @@ bool FilePair::may_be_read_by(tempo::Version version) const {
          config.readings->config(*config.text, *config.version).loaded_by.contains(version);
 }
 
-std::uint64_t FilePair::instructions(const Model& model) const {
+std::uint64_t FilePair::estimate_instructions(const Model& model) const {
   const tempo::OverridesJudgement& parsed = overrides.tenants();
   return estimate_retention_instructions(&parsed, unknown_setup) +
          (parsed.tenants.size() * cost_of(model.suppressions));
 }
 
-RetentionAndStorage FilePair::state(const Setup& setup,
-                                    std::optional<tempo::Version> older_version) const {
+RetentionAndStorage FilePair::retention_and_storage(
+    const Setup& setup, std::optional<tempo::Version> older_version) const {
   tempo::ConfigSources sources{.version = version_of_pair(*this).version};
   config.add_to(sources);
   overrides.add_to(sources);
   sources.version = older_version.value_or(sources.version);
-  // The text says "stored" because callers stop earlier if the new file is unreadable.
+  // The message says "stored" because callers return earlier if the new file is unreadable.
   if (sources.layers.empty())
     sources.missing_config_reason =
         has_config() ? "the stored tempo.yaml cannot be read" : "tempo.yaml is in another object";
-  // A setup has paired its files. Otherwise only the path in tempo.yaml says which file is read.
+  // A file from the setup is already known to belong with the other file. Otherwise only the
+  // overrides path in tempo.yaml shows whether Tempo reads this overrides file.
   if (config.of_setup == nullptr && overrides.of_setup == nullptr)
     sources.overrides_name = overrides.key;
   return collect_retention_and_storage(std::move(sources), setup);

@@ -1,4 +1,5 @@
-// One of Tempo's two files, and the pair of both, wherever they come from. Parses on demand.
+// Views of tempo.yaml, of the overrides file and of the pair of both, independent of where the
+// files come from. The files are parsed on demand.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +21,7 @@
 
 namespace tempo_admission::policy {
 
-// Keeps what was parsed of a file of the setup, as Readings does for the files of an object.
+// Caches the parse results for a file from the `Setup`, as `Readings` does for an object's files.
 struct SetupReading {
   const Text* text = nullptr;
   ChosenVersion version;
@@ -36,8 +37,9 @@ struct TempoFile {
   Origin origin = Origin::unknown;
   TextFormat format = TextFormat::config;
   std::string_view key = {};               // A missing file has the first key of its rule.
-  const ChosenVersion* version = nullptr;  // This Tempo reads the file.
-  // These three are for a file in the object or its neighbour. `text` is null if it is missing.
+  const ChosenVersion* version = nullptr;  // The version of Tempo that reads the file.
+  // The next three members are set for a file in the object or its neighbour. `text` is null if the
+  // file is missing.
   const TextRule* rule = nullptr;
   Readings* readings = nullptr;
   const ConfigMapText* text = nullptr;
@@ -46,15 +48,17 @@ struct TempoFile {
   [[nodiscard]] bool is_present() const { return text != nullptr || of_setup != nullptr; }
   // Returns whether the file is present, and its contents could not be determined.
   [[nodiscard]] bool is_unreadable() const;
-  // Returns whether Tempo rejects the file. A tempo.yaml of the setup is decoded, not validated.
+  // Returns whether Tempo rejects the file. A tempo.yaml from the setup is only decoded, and not
+  // validated.
   [[nodiscard]] bool is_refused() const;
   // Returns whether all of the file is known, and Tempo may load it.
   [[nodiscard]] bool is_usable() const;
-  // The writer may have no right to read a neighbour or a Secret.
+  // Returns whether messages may quote the file. The requesting user may have no right to read a
+  // neighbour or a Secret.
   [[nodiscard]] bool may_be_quoted() const;
   [[nodiscard]] bool has_same_text(const TempoFile& other) const;
 
-  // Returns what a tempo.yaml sets, or null if it is missing or unreadable.
+  // Returns the parsed tempo.yaml, or null if it is missing or unreadable.
   [[nodiscard]] const ReadConfig* config() const;
   // Returns a parsed overrides file. A missing file counts as a valid one without tenants.
   [[nodiscard]] const tempo::OverridesJudgement& tenants() const;
@@ -70,24 +74,26 @@ struct FilePair {
   [[nodiscard]] const TempoFile& file(TextFormat format) const {
     return format == TextFormat::config ? config : overrides;
   }
-  // Returns this pair with `other` in the place of the file of the same format.
-  [[nodiscard]] FilePair with(const TempoFile& other) const;
+  // Returns a copy of this pair in which `replacement` replaces the file of the same format.
+  [[nodiscard]] FilePair with_file(const TempoFile& replacement) const;
 
   [[nodiscard]] bool has_config() const { return config.is_present(); }
   [[nodiscard]] bool is_unreadable() const {
     return config.is_unreadable() || overrides.is_unreadable();
   }
   [[nodiscard]] bool is_refused() const { return overrides.is_refused() || config.is_refused(); }
-  // Returns whether both pairs have the same texts, and are for the same release of Tempo.
+  // Returns whether both pairs have the same contents, and are for the same release of Tempo.
   [[nodiscard]] bool is_same(const FilePair& other) const;
-  // Returns whether `version` may run instead of the assumed one, and would load this tempo.yaml.
+  // Returns whether Tempo may really be `version` rather than the assumed version, and that version
+  // would load this tempo.yaml.
   [[nodiscard]] bool may_be_read_by(tempo::Version version) const;
 
-  // Estimates the CPU instructions for state(), and for looking up a suppression for each tenant.
-  [[nodiscard]] std::uint64_t instructions(const Model& model) const;
+  // Estimates the CPU instructions for retention_and_storage(), and for looking up a suppression
+  // for each tenant.
+  [[nodiscard]] std::uint64_t estimate_instructions(const Model& model) const;
   // Returns how long and where Tempo keeps traces with these files and the flags of `setup`. Pass
-  // `older_version` to learn what an older Tempo would make of the same tempo.yaml.
-  [[nodiscard]] RetentionAndStorage state(
+  // `older_version` to learn how an older version of Tempo would interpret the same tempo.yaml.
+  [[nodiscard]] RetentionAndStorage retention_and_storage(
       const Setup& setup = unknown_setup,
       std::optional<tempo::Version> older_version = std::nullopt) const;
 };
@@ -97,8 +103,8 @@ struct FileChange {
   FilePair after;
 
   // Returns the change with `unchanged` on both sides.
-  [[nodiscard]] FileChange with(const TempoFile& unchanged) const {
-    return {.before = before.with(unchanged), .after = after.with(unchanged)};
+  [[nodiscard]] FileChange with_unchanged_file(const TempoFile& unchanged) const {
+    return {.before = before.with_file(unchanged), .after = after.with_file(unchanged)};
   }
 };
 

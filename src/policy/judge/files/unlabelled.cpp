@@ -24,7 +24,7 @@ namespace {
 
 using FileKind = tempo::Recognition::Kind;
 
-bool names_other_product(std::string_view name) {
+bool mentions_other_product(std::string_view name) {
   constexpr auto products = std::to_array<std::string_view>(
       {"loki", "mimir", "cortex", "pyroscope", "temporal", "tempo-admission"});
   return std::ranges::any_of(
@@ -41,17 +41,18 @@ bool holds_recognized_file(FileKind kind, const std::string& key, std::string_vi
     const auto bytes = std::min(file.text().size(), tempo::max_recognition_bytes);
     if (!readings.effort().spend(bytes * steps_per_byte, "recognizing a file")) return false;
     const auto recognition = tempo::recognize(std::string_view(file.text()).substr(0, bytes), kind);
-    return recognition.kind == kind && (recognition.is_evident || !names_other_product(name));
+    return recognition.kind == kind && (recognition.is_evident || !mentions_other_product(name));
   });
 }
 
 }  // namespace
 
-// Returns whether the labels name another product, or the memcached that Tempo's charts install.
+// Returns whether the labels identify another product, or the memcached that Tempo's charts
+// install.
 bool is_of_other_product(const kube::Object& object) {
   const auto& labels = object.labels();
   return labels.find("app.kubernetes.io/component").value_or("").starts_with("memcached") ||
-         names_other_product(labels.find(name_label).value_or(""));
+         mentions_other_product(labels.find(name_label).value_or(""));
 }
 
 // Returns whether the text is another product's file: it has `top_level_key`, such as
@@ -86,13 +87,13 @@ bool is_unlabelled_under(const Model& model, const TextRule& rule,
     return false;
   const auto name = object.name().empty() ? object.generate_name() : object.name();
   const auto kind = rule.format == TextFormat::config ? FileKind::config : FileKind::overrides;
-  const auto is_file_of_tempo = [&](const std::string& key) {
+  const auto is_tempo_file = [&](const std::string& key) {
     return holds_recognized_file(kind, key, name, readings);
   };
-  const bool is_config_map_of_tempo =
+  const bool is_tempo_config_map =
       name.find("tempo") != name.npos ||
       holds_recognized_file(FileKind::config, "tempo.yaml", name, readings);
-  return is_config_map_of_tempo && std::ranges::any_of(rule.keys, is_file_of_tempo);
+  return is_tempo_config_map && std::ranges::any_of(rule.keys, is_tempo_file);
 }
 
 }  // namespace tempo_admission::policy

@@ -12,8 +12,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether the labels name a product that could be mistaken for Tempo, such as Loki, Mimir,
-// this webhook, or the memcached of Tempo's charts.
+// Returns whether the labels identify a product that could be mistaken for Tempo, such as Loki,
+// Mimir, this webhook, or the memcached of Tempo's charts.
 [[nodiscard]] bool is_of_other_product(const kube::Object& object);
 
 // Returns whether the YAML text is another product's file. The text must have a line that starts
@@ -26,14 +26,14 @@ namespace tempo_admission::policy {
 [[nodiscard]] bool holds_data_source(const kube::Object& object, std::string_view key);
 
 // Returns whether the rule also checks unlabelled ConfigMaps. The policy must have the option
-// `recognize.unlabelled`. The rule must ask for Tempo's label, and must be for tempo.yaml or for
+// `recognize.unlabelled`. The rule must select by Tempo's label, and must be for tempo.yaml or for
 // the overrides file.
 [[nodiscard]] bool takes_unlabelled(const Model& model, const TextRule& rule);
 
 // Returns whether the rule checks the request's new ConfigMap although Tempo's label is missing.
 // All of these conditions must hold:
 // - takes_unlabelled() is true, and the rule would select the ConfigMap if it had the label.
-// - The ConfigMap's labels name no other product.
+// - The ConfigMap's labels do not identify another product.
 // - The ConfigMap has "tempo" in its name, or holds Tempo's tempo.yaml.
 // - The file that the rule would check, such as "overrides.yaml", looks like Tempo's.
 //

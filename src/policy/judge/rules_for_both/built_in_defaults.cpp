@@ -31,9 +31,10 @@ constexpr auto ingestion_defaults = std::to_array<std::pair<std::string_view, st
     {"global.max_bytes_per_trace", "max_bytes_per_trace"},
 });
 
-// Returns whether `version` has another built-in default for the limit at `path` than `expected`.
-bool has_other_built_in_default(tempo::Version version, std::string_view path,
-                                const tempo::Setting& expected) {
+// Returns whether the built-in default of `version` for the limit at `path` differs from
+// `expected`.
+bool built_in_default_differs(tempo::Version version, std::string_view path,
+                              const tempo::Setting& expected) {
   const auto field = tempo::config_default("overrides.defaults." + std::string(path), version);
   if (!field) return false;
   const auto& default_of_version = field->value;
@@ -56,17 +57,18 @@ BuiltInDefaults::BuiltInDefaults(const ConfigMapUnderRule& config_map, const Rea
 
 // Returns the limit for a tenant without an entry. If the value is unknown, `missing` says why. A
 // built-in default is known only if all versions of Tempo that may be running agree on it.
-tempo::Setting BuiltInDefaults::value_of(std::string_view path) const {
+tempo::Setting BuiltInDefaults::effective_default(std::string_view path) const {
   if (config_source_ != nullptr && config_source_->is_secret)
     return {.missing = "it is in a Secret"};
   const tempo::Tenant* const no_entry = nullptr;
   tempo::Setting setting = config_.limit(no_entry, path);
   if (setting.origin != tempo::Setting::Origin::builtin) return setting;
   const auto differs = [&](tempo::Version version) {
-    return has_other_built_in_default(version, path, setting);
+    return built_in_default_differs(version, path, setting);
   };
-  const auto& chosen = config_map_.new_version;
-  if (differs(chosen.version) || std::ranges::any_of(chosen.other_versions, differs))
+  const auto& chosen_version = config_map_.new_version;
+  if (differs(chosen_version.version) ||
+      std::ranges::any_of(chosen_version.other_versions, differs))
     setting.missing = "the version is not known";
   return setting;
 }
@@ -76,7 +78,7 @@ std::vector<WrittenDefault> BuiltInDefaults::for_entry() const {
   std::vector<WrittenDefault> defaults;
   if (!config_map_.review.terms.keeps_defaults) return defaults;
   for (const auto& [path, flat_name] : ingestion_defaults) {
-    const tempo::Setting setting = value_of(path);
+    const tempo::Setting setting = effective_default(path);
     // The caller itself copies the defaults that tempo.yaml sets.
     if (setting.origin == tempo::Setting::Origin::file) continue;
     // The limits are written together or not at all, so that no entry gets a rate without its caps.

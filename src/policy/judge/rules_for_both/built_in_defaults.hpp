@@ -26,8 +26,8 @@ struct WrittenDefault {
 class BuiltInDefaults {
  public:
   // `config_map` is the reviewed object, and `config` is the parsed tempo.yaml. Pass
-  // `config_source` if tempo.yaml comes from outside the reviewed object. The source says whether
-  // the file is in a Secret, whose values must not be revealed.
+  // `config_source` if tempo.yaml comes from outside the reviewed object. It shows whether the file
+  // is in a Secret, whose values must not be revealed.
   BuiltInDefaults(const ConfigMapUnderRule& config_map, const ReadConfig& config,
                   const tempo::Text* config_source = nullptr);
 
@@ -37,8 +37,8 @@ class BuiltInDefaults {
   [[nodiscard]] std::vector<WrittenDefault> for_entry() const;
 
  private:
-  // Returns what a tenant without an entry gets for the limit at `path`.
-  [[nodiscard]] tempo::Setting value_of(std::string_view path) const;
+  // Returns the value of the limit at `path` for a tenant without an entry.
+  [[nodiscard]] tempo::Setting effective_default(std::string_view path) const;
 
   const ConfigMapUnderRule& config_map_;
   const tempo::Text* config_source_;

@@ -45,18 +45,19 @@ constexpr std::string_view overrides_api_switch = "overrides.user_configurable_o
 
 // Sorts by ascending maximum. Only the first broken limit on a field is reported, and a hint to
 // meet the lowest maximum satisfies the higher ones too.
-std::vector<Limit> strictest_first(std::vector<Limit> limits) {
+std::vector<Limit> sort_by_lowest_max(std::vector<Limit> limits) {
   std::ranges::stable_sort(limits, {}, [](const Limit& limit) {
     return limit.max ? number_in(*limit.max) : std::nullopt;
   });
   return limits;
 }
 
-// If the namespace is unknown, as for some manifests in a repository, every namespace matches.
-bool is_on_in_namespace(const TextRule& rule, const Review& review) {
-  const auto name = review.known_namespace();
-  return rule.mode != Mode::off &&
-         (!name || rule.filter.namespaces.empty() || matches_any(rule.filter.namespaces, *name));
+// Returns whether the rule is on and covers the review's namespace. If the namespace is unknown, as
+// for some manifests in a repository, it counts as covered.
+bool is_rule_active_in_namespace(const TextRule& rule, const Review& review) {
+  const auto namespace_name = review.known_namespace();
+  return rule.mode != Mode::off && (!namespace_name || rule.filter.namespaces.empty() ||
+                                    matches_any(rule.filter.namespaces, *namespace_name));
 }
 
 // A Decision numbers the rules for Services first, and then the rules for files. These two
@@ -69,8 +70,9 @@ std::size_t rule_index_from_number(std::size_t rule_number, const Review& review
   return rule_number - review.model.services.size();
 }
 
-// Returns the tempo.yaml whose defaults count on this side of the write, or null.
-const ReadConfig* config_with_defaults(FilesOfWrite& files, Side side) {
+// Returns the tempo.yaml that supplies the tenants' defaults on this side of the write. Returns
+// null if the file is unusable, is in a Secret of the setup, or belongs to another installation.
+const ReadConfig* find_config_for_defaults(FilesOfWrite& files, Side side) {
   const TempoFile file = files.find(TextFormat::config, side);
   const bool is_secret = file.origin == TempoFile::Origin::setup && !file.may_be_quoted();
   const ReadConfig* config = !is_secret && file.is_usable() ? file.config() : nullptr;
@@ -89,31 +91,32 @@ bool is_about_old_problem(const Finding& finding) {
   return finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit);
 }
 
-// Checks one tempo.yaml, and collects a part of the decision for each rule that has a finding.
-class DefaultsJudge {
+// Checks one tempo.yaml, and collects a partial Decision for each rule that has a finding.
+class DefaultLimitsChecker {
  public:
-  DefaultsJudge(const ConfigMapUnderRule& config_map, const ReadConfig& written_config)
+  DefaultLimitsChecker(const ConfigMapUnderRule& config_map, const ReadConfig& new_config)
       : files_(config_map.files),
         config_map_(config_map),
         review_(config_map_.review),
         collector_(review_.collector()),
         variables_(config_map_.readings.after.variables()),
-        // A default above a limit is a "breach". The policy chooses whether a breach is an error.
-        // But a write of the overrides is never refused for defaults in a fetched ConfigMap.
-        is_breach_an_error_(collector_.is_error(code::configmap_defaults_above_limit) &&
-                            !has_config_elsewhere(review_)),
+        // The policy chooses whether a default above a limit is an error. But a write of the
+        // overrides is never refused for defaults in a fetched ConfigMap.
+        is_violation_an_error_(collector_.is_error(code::configmap_defaults_above_limit) &&
+                               !has_config_elsewhere(review_)),
         spare_budget_(config_map_.spare_effort()),
-        written_(written_config, variables_, review_.setup) {
-    // No default is old in a ConfigMap that the rule sees for the first time.
+        new_limits_(new_config, variables_, review_.setup) {
+    // If the rule did not select the stored object, no violation counts as old.
     if (!config_map.was_selected) return;
-    if (const ReadConfig* stored_config = config_with_defaults(files_, Side::stored))
-      stored_.emplace(*stored_config, variables_, review_.setup);
+    if (const ReadConfig* stored_config = find_config_for_defaults(files_, Side::stored))
+      stored_limits_.emplace(*stored_config, variables_, review_.setup);
   }
 
-  // Checks the defaults against the rules that select the new or the stored object. Without the
-  // stored one, a single write could remove a label and raise a default unchecked.
+  // Checks the defaults against the rules that select the new or the stored object. If the stored
+  // object were ignored, a single write could remove a label and raise a default unchecked.
   void check_tenant_rules() {
-    const std::string overrides_path = written_.settings().value(tempo::overrides_path_field).text;
+    const std::string overrides_path =
+        new_limits_.settings().value(tempo::overrides_path_field).text;
     std::set<std::size_t> rule_indexes;
     for (const auto* object : {&review_.request.object, &review_.request.old_object})
       if (object->present())
@@ -125,46 +128,50 @@ class DefaultsJudge {
 
   // Checks the flags of Tempo's containers, if they are known, against the limits of one config
   // rule. A flag wins over tempo.yaml, so a file within the limits is not enough.
-  void check_flags_under(const ConfigMapUnderRule& evaluation) {
+  void check_flags_against_rule(const ConfigMapUnderRule& evaluation) {
     if (review_.setup.containers.empty()) return;
     const std::size_t rule_number = evaluation.decision.rules.front().rule;
     const std::size_t rule_index = rule_index_from_number(rule_number, review_);
-    // limits_here() keeps the limits that hold in this namespace today. Each limit has its own mode
-    // (such as warn or enforce), which the rule's mode caps.
+    // limits_here() keeps the limits that apply in this namespace today. Each limit has its own
+    // mode (such as warn or enforce), which is capped by the rule's mode.
     for (const Limit& limit : evaluation.limits_here(evaluation.rule.limits)) {
       const Mode mode = under_ceiling(limit.mode, evaluation.rule.mode);
-      if (auto breach = written_.check_flags(limit, budget_for(mode)))
-        add(rule_index, {.mode = mode,
-                         .what = std::move(breach->diagnostic),
-                         .broken_limit = std::move(breach->limit)});
+      if (auto violation = new_limits_.check_flags(limit, budget_for(mode)))
+        add_finding(rule_index, {.mode = mode,
+                                 .what = std::move(violation->diagnostic),
+                                 .broken_limit = std::move(violation->limit)});
     }
   }
 
   // Warns once if Tempo's API for overrides is on and can replace a limited value. The API reaches
   // every tenant, so the limits of all tenant rules in the namespace count.
   void check_overrides_api() {
-    const tempo::Setting api_switch = written_.settings().value(overrides_api_switch);
+    const tempo::Setting api_switch = new_limits_.settings().value(overrides_api_switch);
     if (!api_switch.is_on()) return;
-    const bool was_on = stored_ && stored_->settings().value(overrides_api_switch).is_on();
+    const bool was_on =
+        stored_limits_ && stored_limits_->settings().value(overrides_api_switch).is_on();
     for (std::size_t rule_index = 0; rule_index < review_.model.texts.size(); ++rule_index) {
       const TextRule& rule = review_.model.texts[rule_index];
-      if (rule.format != TextFormat::overrides || !is_on_in_namespace(rule, review_)) continue;
+      if (rule.format != TextFormat::overrides || !is_rule_active_in_namespace(rule, review_))
+        continue;
       for (const Limit& limit : config_map_.limits_here(rule.limits))
         if (tempo::EffectiveConfig::is_user_configurable(limit.path))
-          return add(rule_index, {.mode = std::min({rule.mode, limit.mode, Mode::warn}),
-                                  .what = replaceable_limit(limit, api_switch),
-                                  .evidence = evidence_if(was_on, Evidence::old)});
+          return add_finding(rule_index, {.mode = std::min({rule.mode, limit.mode, Mode::warn}),
+                                          .what = describe_replaceable_limit(limit, api_switch),
+                                          .evidence = evidence_if(was_on, Evidence::old)});
     }
   }
 
-  [[nodiscard]] std::vector<Decision> take_parts() {
-    std::vector<Decision> parts;
-    for (auto& [rule_index, part] : parts_by_rule_index_) parts.push_back(std::move(part));
-    return parts;
+  [[nodiscard]] std::vector<Decision> take_decisions() {
+    std::vector<Decision> decisions;
+    for (auto& [rule_index, rule_decision] : decisions_by_rule_index_)
+      decisions.push_back(std::move(rule_decision));
+    return decisions;
   }
 
  private:
-  static Diagnostic replaceable_limit(const Limit& limit, const tempo::Setting& api_switch) {
+  static Diagnostic describe_replaceable_limit(const Limit& limit,
+                                               const tempo::Setting& api_switch) {
     return diagnostic(
         code::manifest_user_configurable_limit, api_switch.position,
         "the policy limits " + limit.path +
@@ -174,74 +181,81 @@ class DefaultsJudge {
         limit.path);
   }
 
-  // Reports the defaults that break a limit of this tenant rule, once for each field and mode. Only
-  // a maximum or a list of allowed values that is meant for all tenants binds the defaults.
+  // Reports the defaults that break a limit of this tenant rule, once for each field and mode. A
+  // limit applies to the defaults only if it is for all tenants, and has a maximum or a list of
+  // allowed values.
   void check_defaults(std::size_t rule_index) {
     const TextRule& rule = review_.model.texts[rule_index];
     std::set<std::pair<Mode, std::string>> reported;
-    for (const Limit& limit : strictest_first(config_map_.limits_here(rule.limits))) {
+    for (const Limit& limit : sort_by_lowest_max(config_map_.limits_here(rule.limits))) {
       const Mode mode = under_ceiling(limit.mode, rule.mode);
       if (!binds_defaults(limit) || reported.contains({mode, limit.path})) continue;
       Effort& budget = budget_for(mode);
-      auto breach = breach_to_report(Side::written, limit, budget);
-      if (budget.is_spent()) return add(rule_index, finding_for_spent_budget(mode, budget));
-      if (!breach) continue;
+      auto violation = find_reportable_violation(Side::written, limit, budget);
+      if (budget.is_spent()) return add_finding(rule_index, finding_for_spent_budget(mode, budget));
+      if (!violation) continue;
       reported.emplace(mode, limit.path);
-      const EvidenceSet evidence = evidence_for(*breach, limit, rule);
-      add(rule_index, {.mode = mode,
-                       .what = std::move(breach->diagnostic),
-                       .evidence = evidence,
-                       .broken_limit = std::move(breach->limit)});
+      const EvidenceSet evidence = evidence_for_violation(*violation, limit, rule);
+      add_finding(rule_index, {.mode = mode,
+                               .what = std::move(violation->diagnostic),
+                               .evidence = evidence,
+                               .broken_limit = std::move(violation->limit)});
     }
   }
 
-  // An unfinished check must not weigh more than a breach would. So if a breach only warns,
-  // Evidence::advice makes this finding a warning too.
+  // Returns the finding for a check that ran out of budget. It must not be more severe than a
+  // violation would be. So if a violation only warns, Evidence::advice makes this a warning too.
   [[nodiscard]] Finding finding_for_spent_budget(Mode mode, const Effort& budget) const {
     return {.mode = mode,
             .what = yaml::too_costly(budget, Position()),
-            .evidence = evidence_if(!is_breach_an_error_, Evidence::advice)};
+            .evidence = evidence_if(!is_violation_an_error_, Evidence::advice)};
   }
 
-  // A breach is old if the same value already broke the limit before this write.
-  EvidenceSet evidence_for(const LimitViolation& breach, const Limit& limit, const TextRule& rule) {
-    const auto old_breach =
-        stored_ ? breach_to_report(Side::stored, limit, spare_budget_) : std::nullopt;
-    if (old_breach && old_breach->diagnostic.offending_value == breach.diagnostic.offending_value)
+  // Returns the facts that can soften the verdict on a violation: the same value already broke the
+  // limit before this write, the value has moved closer to the limit, or the write is an undo.
+  EvidenceSet evidence_for_violation(const LimitViolation& violation, const Limit& limit,
+                                     const TextRule& rule) {
+    const auto old_violation = stored_limits_
+                                   ? find_reportable_violation(Side::stored, limit, spare_budget_)
+                                   : std::nullopt;
+    if (old_violation &&
+        old_violation->diagnostic.offending_value == violation.diagnostic.offending_value)
       return {evidence_of_old_problem(rule)};
-    if (!is_breach_an_error_) return {};
-    const bool is_closer =
-        stored_ && old_breach && limit.listed_values() == 0 &&
-        lowers_default_quota(breach.limit.field, stored_->settings(), written_.settings());
-    if (is_closer && rule.ratchet) return {Evidence::improved};
+    if (!is_violation_an_error_) return {};
+    const bool is_closer_to_limit =
+        stored_limits_ && old_violation && limit.listed_values() == 0 &&
+        lowers_default_quota(violation.limit.field, stored_limits_->settings(),
+                             new_limits_.settings());
+    if (is_closer_to_limit && rule.ratchet) return {Evidence::improved};
     return config_map_.evidence_of_undo(rule);
   }
 
   // Returns how the default breaks the limit, or nullopt if there is nothing to report.
-  std::optional<LimitViolation> breach_to_report(Side side, const Limit& limit, Effort& budget) {
-    const EffectiveLimits& limits = side == Side::written ? written_ : *stored_;
-    auto breach = limits.check_default(limit, budget);
-    if (!breach) return std::nullopt;
+  std::optional<LimitViolation> find_reportable_violation(Side side, const Limit& limit,
+                                                          Effort& budget) {
+    const EffectiveLimits& limits = side == Side::written ? new_limits_ : *stored_limits_;
+    auto violation = limits.check_default(limit, budget);
+    if (!violation) return std::nullopt;
     // An error is reported even if no tenant gets the default today, because that can change.
-    if (is_breach_an_error_) return breach;
-    // A mere warning is spared if entries replace the default for all tenants, or if Tempo may be a
-    // version with a lower default.
+    if (is_violation_an_error_) return violation;
+    // A mere warning is skipped if entries replace the default for all tenants, or if Tempo may be
+    // a version with a lower default.
     const bool is_harmless = is_replaced_by_entries(side, limits, limit) ||
-                             is_met_by_other_version(limit, breach->limit.field);
-    return is_harmless ? std::nullopt : breach;
+                             is_met_by_other_version(limit, violation->limit.field);
+    return is_harmless ? std::nullopt : violation;
   }
 
   [[nodiscard]] bool is_replaced_by_entries(Side side, const EffectiveLimits& limits,
                                             const Limit& limit) const {
     return files_.is_same_installation(limits.settings().value(tempo::overrides_path_field)) &&
-           limits.is_default_replaced_by(files_.find(TextFormat::overrides, side).tenants().tenants,
-                                         limit.path);
+           limits.is_default_replaced_by_entries(
+               files_.find(TextFormat::overrides, side).tenants().tenants, limit.path);
   }
 
-  // If Tempo's version is unknown, the built-in default of the newest one was checked. Returns
-  // whether another possible version loads the file and has a default within the limit.
+  // Returns whether another possible version of Tempo loads the file and has a built-in default
+  // within the limit. If the version is unknown, the caller has checked only the newest version.
   [[nodiscard]] bool is_met_by_other_version(const Limit& limit, const std::string& field) const {
-    if (!limit.max || written_.settings().value(field).origin != tempo::Setting::Origin::builtin)
+    if (!limit.max || new_limits_.settings().value(field).origin != tempo::Setting::Origin::builtin)
       return false;
     return std::ranges::any_of(config_map_.new_version.other_versions, [&](tempo::Version version) {
       const auto built_in = tempo::config_default(field, version);
@@ -251,15 +265,15 @@ class DefaultsJudge {
     });
   }
 
-  // A check that cannot refuse the write gets a spare budget, so that it does not use up the main
-  // budget.
+  // Returns the budget to charge. A check that cannot refuse the write gets a separate budget, so
+  // that it does not use up the main one.
   Effort& budget_for(Mode mode) {
-    return is_breach_an_error_ && mode == Mode::enforce ? config_map_.readings.after.effort()
-                                                        : spare_budget_;
+    return is_violation_an_error_ && mode == Mode::enforce ? config_map_.readings.after.effort()
+                                                           : spare_budget_;
   }
 
-  // Adds the finding to the rule's part of the decision.
-  void add(std::size_t rule_index, Finding finding) {
+  // Adds the finding to the rule's partial Decision.
+  void add_finding(std::size_t rule_index, Finding finding) {
     const TextRule& rule = review_.model.texts[rule_index];
     finding.rule = rule.name;
     finding.key = files_.in_object(config_map_.rule.format, Side::written).key;
@@ -267,20 +281,21 @@ class DefaultsJudge {
     finding.evidence.add(evidence_if(config_map_.is_unlabelled, Evidence::unlabelled));
     const bool writes_only_overrides = config_map_.rule.format == TextFormat::overrides;
     if (writes_only_overrides) {
-      // The writer of the overrides is not bothered with old problems of tempo.yaml.
+      // Old problems of tempo.yaml are not reported to a user who writes only the overrides.
       if (is_about_old_problem(finding)) return;
-      hide_config(finding);
+      redact_config_details(finding);
       // A problem in a fetched ConfigMap only warns.
       if (has_config_elsewhere(review_)) finding.evidence.add(Evidence::advice);
     }
-    Decision& part = parts_by_rule_index_[rule_index];
-    part.rules = {{.rule = rule_number_from_index(rule_index, review_), .mode = rule.mode}};
-    collector_.add(std::move(finding), part);
+    Decision& rule_decision = decisions_by_rule_index_[rule_index];
+    rule_decision.rules = {
+        {.rule = rule_number_from_index(rule_index, review_), .mode = rule.mode}};
+    collector_.add(std::move(finding), rule_decision);
   }
 
   // Removes the values and positions of tempo.yaml from the finding, because the user may have no
   // right to read that file. The new message quotes only the policy.
-  static void hide_config(Finding& finding) {
+  static void redact_config_details(Finding& finding) {
     Diagnostic& diagnostic = finding.what;
     if (const auto& limit = finding.broken_limit)
       diagnostic.message = "tenants without an entry get too much: " + limit->demand;
@@ -293,27 +308,27 @@ class DefaultsJudge {
   const Review& review_;
   const FindingCollector collector_;
   const Variables variables_;  // Whether Tempo expands ${NAME} in its files.
-  const bool is_breach_an_error_;
+  const bool is_violation_an_error_;
   Effort spare_budget_;
-  EffectiveLimits written_;
-  std::optional<EffectiveLimits> stored_;
-  std::map<std::size_t, Decision> parts_by_rule_index_;
+  EffectiveLimits new_limits_;
+  std::optional<EffectiveLimits> stored_limits_;
+  std::map<std::size_t, Decision> decisions_by_rule_index_;
 };
 
 // The defaults are usually checked when tempo.yaml is written. Returns whether this write of the
 // overrides must check them too.
-bool must_check_defaults_with_tenants(const ConfigMapUnderRule& under_tenant_rule) {
-  const Review& review = under_tenant_rule.review;
+bool overrides_write_needs_defaults_check(const ConfigMapUnderRule& overrides_evaluation) {
+  const Review& review = overrides_evaluation.review;
   // A tenant whose entry is removed may fall back to the defaults of the fetched tempo.yaml.
   if (has_config_elsewhere(review))
-    return std::ranges::count(under_tenant_rule.decision.changes, TenantChange::What::removed,
+    return std::ranges::count(overrides_evaluation.decision.changes, TenantChange::What::removed,
                               &TenantChange::what) > 0;
-  // The holder is what contains the reviewed file: a Kubernetes object, Helm values or a plain
-  // file. Outside an object, tempo.yaml always gets a check of its own.
+  // The holder is the container of the reviewed file: a Kubernetes object, Helm values or a plain
+  // file. Unless it is an object, tempo.yaml is always checked separately.
   if (review.holder.is != Holder::Is::object) return false;
   // Without a config rule, no write of tempo.yaml is reviewed, so this is the only chance.
   const auto reviews_config = [&](const TextRule& rule) {
-    return rule.format == TextFormat::config && is_on_in_namespace(rule, review);
+    return rule.format == TextFormat::config && is_rule_active_in_namespace(rule, review);
   };
   return std::ranges::none_of(review.model.texts, reviews_config);
 }
@@ -324,18 +339,19 @@ std::vector<Decision> check_default_limits(FilesOfWrite& files) {
   const ConfigMapUnderRule* primary = files.find_evaluation(TextFormat::config);
   if (primary == nullptr) {
     primary = files.find_evaluation(TextFormat::overrides);
-    if (primary == nullptr || !must_check_defaults_with_tenants(*primary)) return {};
+    if (primary == nullptr || !overrides_write_needs_defaults_check(*primary)) return {};
   }
   const auto has_no_limits = [](const TextRule& rule) { return rule.limits.empty(); };
   if (!primary->judges_new() || std::ranges::all_of(primary->model.texts, has_no_limits)) return {};
-  const ReadConfig* config = config_with_defaults(files, Side::written);
+  const ReadConfig* config = find_config_for_defaults(files, Side::written);
   if (config == nullptr) return {};
-  DefaultsJudge judge(*primary, *config);
-  judge.check_tenant_rules();
-  judge.check_overrides_api();
+  DefaultLimitsChecker checker(*primary, *config);
+  checker.check_tenant_rules();
+  checker.check_overrides_api();
   for (const ConfigMapUnderRule* evaluation : files.evaluations())
-    if (evaluation->rule.format == TextFormat::config) judge.check_flags_under(*evaluation);
-  return judge.take_parts();
+    if (evaluation->rule.format == TextFormat::config)
+      checker.check_flags_against_rule(*evaluation);
+  return checker.take_decisions();
 }
 
 }  // namespace tempo_admission::policy

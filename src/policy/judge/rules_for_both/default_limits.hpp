@@ -1,6 +1,6 @@
-// A policy can limit what a tenant's entry in the overrides file sets, such as the ingestion rate.
-// This header checks the ways around the policy's limits: the defaults in tempo.yaml, Tempo's
-// flags, and Tempo's API for overrides.
+// A policy can limit the values in a tenant's entry of the overrides file, such as the ingestion
+// rate. This header checks the settings that could bypass those limits: the defaults in tempo.yaml,
+// Tempo's flags, and Tempo's API for overrides.
 #pragma once
 
 #include <vector>
@@ -10,7 +10,8 @@
 
 namespace tempo_admission::policy {
 
-// Checks the Tempo to which the reviewed ConfigMap belongs.
+// Checks the defaults, flags and overrides API of the Tempo installation to which the reviewed
+// ConfigMap belongs.
 //
 // Returns the findings as one Decision for each rule, for the caller to merge. A rule can have
 // findings without selecting the ConfigMap. For example, a rule may select only the ConfigMap with

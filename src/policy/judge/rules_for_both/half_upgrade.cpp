@@ -22,9 +22,9 @@ namespace tempo_admission::policy {
 namespace {
 
 // Returns the finding that refuses an upgrade to Tempo 3, or null.
-const Finding* refusal_of_upgrade(const Review& review, const Decision& decision) {
+const Finding* find_upgrade_refusal(const Review& review, const Decision& decision) {
   const auto refusal = std::ranges::find_if(decision.findings, denies);
-  // A preflight copy or a dry run is refused before anything of the upgrade is stored.
+  // A preflight copy or a dry run is refused before any part of the upgrade is stored.
   if (refusal == decision.findings.end() || review.is_of_copy || review.request.dry_run)
     return nullptr;
   const auto version_of = [](const kube::Object& object) {
@@ -43,7 +43,7 @@ const Finding* refusal_of_upgrade(const Review& review, const Decision& decision
 void warn_of_half_upgrade(const Review& review, Decision& decision) {
   // A tempo.yaml in the same ConfigMap is refused together with the overrides.
   if (!has_config_elsewhere(review)) return;
-  const Finding* refusal = refusal_of_upgrade(review, decision);
+  const Finding* refusal = find_upgrade_refusal(review, decision);
   if (refusal == nullptr) return;
   Diagnostic warning = diagnostic(
       code::change_not_known, Position(),
@@ -59,14 +59,14 @@ void warn_of_half_upgrade(const Review& review, Decision& decision) {
 
 void warn_of_stranded_tenants(const Review& review, const FilesOfWrite& files, Decision& decision) {
   if (review.neighbour == nullptr) return;
-  const Finding* refusal = refusal_of_upgrade(review, decision);
+  const Finding* refusal = find_upgrade_refusal(review, decision);
   if (refusal == nullptr) return;
-  const TempoFile running = files.in_object(TextFormat::config, Side::stored);
-  const ReadConfig* config = running.config();
+  const TempoFile running_config = files.in_object(TextFormat::config, Side::stored);
+  const ReadConfig* config = running_config.config();
   if (config == nullptr || !files.is_same_installation(*config)) return;
-  TempoFile tenants = files.in_neighbour(TextFormat::overrides);
-  tenants.version = running.version;
-  if (!tenants.is_refused()) return;
+  TempoFile overrides = files.in_neighbour(TextFormat::overrides);
+  overrides.version = running_config.version;
+  if (!overrides.is_refused()) return;
   Diagnostic warning = diagnostic(code::manifest_would_not_start, Position(),
                                   "the running Tempo 2 would not start again with the tenants in " +
                                       in_quotes(review.neighbour->name),

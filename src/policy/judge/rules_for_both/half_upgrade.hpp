@@ -1,4 +1,5 @@
-// Warns of what an upgrade to Tempo 3 leaves behind if only one of its two ConfigMaps is refused.
+// Warns about the inconsistent state that results if only one of the two ConfigMaps of an upgrade
+// to Tempo 3 is refused.
 #pragma once
 
 #include "policy/judge/files/files_of_write.hpp"
@@ -12,8 +13,8 @@ namespace tempo_admission::policy {
 // a restart, that compactor ignores the new file's retention and deletes traces older than 14 days.
 void warn_of_half_upgrade(const Review& review, Decision& decision);
 
-// Adds a warning if `decision` refuses the tempo.yaml of such an upgrade, and the Tempo 2 that goes
-// on running would not load the stored tenants.
+// Adds a warning if `decision` refuses the tempo.yaml of an upgrade to Tempo 3, and the Tempo 2
+// that keeps running would not load the stored overrides file.
 void warn_of_stranded_tenants(const Review& review, const FilesOfWrite& files, Decision& decision);
 
 }  // namespace tempo_admission::policy

@@ -35,52 +35,54 @@ std::vector<Limit> reconciled_retention_limits(const ConfigMapUnderRule& evaluat
 
 // Checks the two files against the policy's limits on retention, and adds the findings to
 // `evaluation`. A finding that any rule already has is not repeated.
-class InheritedRetention {
+class InheritedRetentionChecker {
  public:
-  explicit InheritedRetention(ConfigMapUnderRule& evaluation) : evaluation_(evaluation) {
-    for (ConfigMapUnderRule* finished : evaluation.files.evaluations())
-      reported_.merge(finished->broken_retentions);
+  explicit InheritedRetentionChecker(ConfigMapUnderRule& evaluation) : evaluation_(evaluation) {
+    for (ConfigMapUnderRule* other_evaluation : evaluation.files.evaluations())
+      reported_.merge(other_evaluation->broken_retentions);
   }
 
   // Checks a ConfigMap that holds both files, or whose other file is in the setup.
-  void check_without_neighbour(const FileChange& in_object) {
-    // A creation needs no further check, because the rules had both new files at hand. But an
-    // update can remove a tenant's entry, so that its 90 days drop to a default of 14 days. Only
-    // the stored files still name that tenant.
+  void check_without_neighbour(const FileChange& object_change) {
+    // A creation needs no further check, because the rules had both new files available. But an
+    // update can remove a tenant's entry, so that its 90 days drop to a default of 14 days. That
+    // tenant then appears only in the stored files.
     if (!evaluation_.was_selected) return;
     Effort& budget = evaluation_.readings.after.effort();
-    const TempoFile other =
+    const TempoFile other_file =
         evaluation_.files.find(other_format(evaluation_.rule.format), Side::written);
-    const FileChange files =
-        other.origin == TempoFile::Origin::setup ? in_object.with(other) : in_object;
+    const FileChange files = other_file.origin == TempoFile::Origin::setup
+                                 ? object_change.with_unchanged_file(other_file)
+                                 : object_change;
     if (!files.after.has_config() || budget.is_spent()) return;
-    check(files, budget);
+    check_files(files, budget);
     if (budget.is_spent())
       add_finding(evaluation_.rule.mode, {.diagnostic = yaml::too_costly(budget, Position())});
   }
 
-  void check_with_neighbour(Neighbour& neighbour, const FileChange& in_object) {
+  void check_with_neighbour(Neighbour& neighbour, const FileChange& object_change) {
     if (!neighbour.stored.object().present()) return;
     fetched_format_ = neighbour.rule.format;
-    if (const auto files = evaluation_.files.complete_with_neighbour(in_object))
-      check(*files, neighbour.effort);
+    if (const auto files = evaluation_.files.complete_with_neighbour(object_change))
+      check_files(*files, neighbour.effort);
     if (neighbour.effort.is_spent()) neighbour.should_report_unread = true;
   }
 
  private:
   // Checks the files against each limit, as long as the budget lasts.
-  void check(const FileChange& files, Effort& budget) {
-    const auto& [stored, written] = files;
+  void check_files(const FileChange& files, Effort& budget) {
+    const auto& [stored_files, new_files] = files;
     const auto& model = evaluation_.model;
-    // The check is paid for in advance: instructions() estimates its cost in CPU instructions.
-    if (!budget.spend(steps_of(stored.instructions(model) + written.instructions(model)),
+    // The budget is charged in advance with the estimated cost of the check.
+    if (!budget.spend(steps_of(stored_files.estimate_instructions(model) +
+                               new_files.estimate_instructions(model)),
                       retention_check_activity))
       return;
-    const RetentionAndStorage before = stored.state(evaluation_.review.setup);
-    const RetentionAndStorage after = written.state(evaluation_.review.setup);
+    const RetentionAndStorage before = stored_files.retention_and_storage(evaluation_.review.setup);
+    const RetentionAndStorage after = new_files.retention_and_storage(evaluation_.review.setup);
     if (!after.has_all_entries() || !evaluation_.files.is_same_installation(after.overrides_path))
       return;
-    key_ = written.file(evaluation_.rule.format).key;
+    key_ = new_files.file(evaluation_.rule.format).key;
     const RetentionChange change{.before = evaluation_.was_selected ? &before : nullptr,
                                  .after = after,
                                  .fetched = fetched_format_};
@@ -89,7 +91,7 @@ class InheritedRetention {
       check_inherited_retention(limit, change, [&](RetentionFinding violation) {
         return add_finding(limit.mode, std::move(violation));
       });
-      // The check also went through the stored entries, to find the removed ones.
+      // The check also searched the stored entries for removed tenants, so that is charged too.
       if (!charge_for_retention_check(limit, before, model, budget)) return;
     }
   }
@@ -127,7 +129,8 @@ class InheritedRetention {
 }  // namespace
 
 void note_inherited_retention(FilesOfWrite& files) {
-  // The findings point at tenants' entries, so they go to the overrides file if the object has it.
+  // The findings point at tenants' entries, so they are reported on the overrides file if the
+  // object has one.
   ConfigMapUnderRule* evaluation = files.find_evaluation(TextFormat::overrides);
   if (evaluation == nullptr) evaluation = files.find_evaluation(TextFormat::config);
   if (evaluation == nullptr || !evaluation->judges_new() ||
@@ -138,11 +141,11 @@ void note_inherited_retention(FilesOfWrite& files) {
   const bool is_all_tolerated =
       evaluation->was_selected && evaluation->has_ratchet() && change.before.is_same(change.after);
   if (is_all_tolerated || change.after.is_unreadable()) return;
-  InheritedRetention retention(*evaluation);
+  InheritedRetentionChecker checker(*evaluation);
   if (Neighbour* neighbour = evaluation->review.neighbour)
-    retention.check_with_neighbour(*neighbour, change);
+    checker.check_with_neighbour(*neighbour, change);
   else
-    retention.check_without_neighbour(change);
+    checker.check_without_neighbour(change);
 }
 
 }  // namespace tempo_admission::policy

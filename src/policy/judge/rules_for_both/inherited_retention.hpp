@@ -7,8 +7,8 @@
 
 namespace tempo_admission::policy {
 
-// Checks the inherited retentions against the policy's limits, if both files are at hand.
-// Each violation is added to one of the evaluations, unless a rule has already reported it.
+// Checks the inherited retentions against the policy's limits, if both files are available. Each
+// violation is added to one of `files.evaluations()`, unless a rule has already reported it.
 void note_inherited_retention(FilesOfWrite& files);
 
 }  // namespace tempo_admission::policy

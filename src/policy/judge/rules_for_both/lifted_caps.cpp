@@ -39,85 +39,93 @@ namespace {
 constexpr std::array<std::string_view, 2> built_in_caps = {"global.max_bytes_per_trace",
                                                            "ingestion.max_traces_per_user"};
 
-bool sets_above_zero(const tempo::Tenant& entry, std::string_view path) {
+bool has_positive_value(const tempo::Tenant& entry, std::string_view path) {
   const tempo::Field* field = entry.field(path);
   const auto* number = field == nullptr ? nullptr : std::get_if<std::int64_t>(&field->value.value);
   return number != nullptr && *number > 0;
 }
 
-// A variable or a misspelled key may stand for the cap, and a variable for a stored name.
-bool is_fully_known(const tempo::Tenant& entry) {
+// Returns false if the entry has a variable or a misspelled key that may be the cap, or if its name
+// has a variable that may expand to a stored tenant's name.
+bool is_entry_fully_known(const tempo::Tenant& entry) {
   return !entry.name_has_placeholder && entry.placeholders.empty() && entry.mistaken_paths.empty();
 }
 
 bool accepts_spans(const tempo::Tenant& entry) {
-  return sets_above_zero(entry, rate_path) && sets_above_zero(entry, burst_path);
+  return has_positive_value(entry, rate_path) && has_positive_value(entry, burst_path);
 }
 
-Diagnostic warning_about(const tempo::Tenant& entry, std::string hint = {}) {
+Diagnostic make_lifted_cap_warning(const tempo::Tenant& entry, std::string hint = {}) {
   Diagnostic warning = diagnostic(code::configmap_cap_lifted, entry.position,
                                   "omitted caps are unlimited", std::move(hint), entry.name);
   warning.tenant_name = entry.name;
   return warning;
 }
 
-bool is_raised_to_error(const ConfigMapUnderRule& config_map) {
+bool is_lifted_cap_an_error(const ConfigMapUnderRule& config_map) {
   return config_map.findings.collector().is_error(code::configmap_cap_lifted);
 }
 
-// The operator's resources cannot give a tenant a trace size that Tempo loads. But any writer can
-// set its label, so that lifts no error.
-bool is_spared_as_operators(const ConfigMapUnderRule& config_map) {
+// Returns whether the ConfigMap is managed by tempo-operator, whose resources cannot set a tenant's
+// trace size in a form that Tempo loads. Any user can set the operator's label, so the exemption
+// does not apply if the policy makes a lifted cap an error.
+bool is_exempt_as_operator_managed(const ConfigMapUnderRule& config_map) {
   const auto manager = config_map.request.object.labels().find("app.kubernetes.io/managed-by");
-  return manager == "tempo-operator" && !is_raised_to_error(config_map);
+  return manager == "tempo-operator" && !is_lifted_cap_an_error(config_map);
 }
 
-class LiftedCaps {
+class LiftedCapsChecker {
  public:
-  LiftedCaps(ConfigMapUnderRule& config_map, const TempoFile& stored, const TempoFile& written)
-      : config_map_(config_map), stored_(stored.tenants().tenants), written_(written) {}
+  LiftedCapsChecker(ConfigMapUnderRule& config_map, const TempoFile& stored_file,
+                    const TempoFile& new_file)
+      : config_map_(config_map),
+        stored_entries_(stored_file.tenants().tenants),
+        new_file_(new_file) {}
 
-  // An entry that is refused for its missing rate or burst would get the warning at the next
-  // attempt. The refusal names the same caps, so that one correction is enough.
-  void add_to_refusals() {
+  // Adds the omitted caps to the hint of each entry that is refused for a missing rate or burst.
+  // The user can then fix both at once, instead of getting the warning at the next attempt.
+  void add_caps_to_refusal_hints() {
     const auto refusals = config_map_.findings.refusals_with(code::overrides_no_rate_limit);
     if (refusals.empty()) return;
     Effort effort = config_map_.spare_effort();
-    const TenantsByName entries = by_name(written_.tenants().tenants);
+    const TenantsByName entries = by_name(new_file_.tenants().tenants);
     for (Diagnostic* refusal : refusals) {
       const auto found = entries.find(refusal->tenant_name);
-      if (found == entries.end() || !is_fully_known(*found->second)) continue;
+      if (found == entries.end() || !is_entry_fully_known(*found->second)) continue;
       const tempo::Tenant& entry = *found->second;
-      if (!pay_for(entry, effort)) return;
+      if (!charge_for_entry(entry, effort)) return;
       const std::string settings =
-          settings_to_keep(entry, omitted_caps(entry, earlier_entry(entry.name)));
-      if (settings.empty() || config_map_.findings.collector().suppresses(warning_about(entry)))
+          format_cap_settings(entry, omitted_caps(entry, find_previous_entry(entry.name)));
+      if (settings.empty() ||
+          config_map_.findings.collector().suppresses(make_lifted_cap_warning(entry)))
         continue;
-      // No full stop may follow YAML that the user will paste.
+      // If the hint ends in YAML that the user will paste, no full stop may directly follow it.
       if (refusal->hint.ends_with('}')) refusal->hint += " in the entry";
       end_hint_with(*refusal, "omitted caps are unlimited, so also set " + settings);
     }
   }
 
-  void report() {
+  void report_lifted_caps() {
     Effort effort = config_map_.spare_effort();
-    const std::vector<tempo::Tenant>& entries = written_.tenants().tenants;
+    const std::vector<tempo::Tenant>& entries = new_file_.tenants().tenants;
     for (std::size_t index = 0; index < entries.size(); ++index) {
       const tempo::Tenant& entry = entries[index];
       // Most updates keep the order of the entries.
-      const bool has_kept_place = index < stored_.size() && stored_[index].name == entry.name;
-      const std::vector<std::string_view> caps =
-          omitted_caps(entry, has_kept_place ? &stored_[index] : earlier_entry(entry.name));
-      if (caps.empty() || !is_fully_known(entry) || !accepts_spans(entry)) continue;
-      if (!pay_for(entry, effort)) return give_up(effort);
-      if (const std::string settings = settings_to_keep(entry, caps); !settings.empty())
-        config_map_.findings.note(written_.text->key,
-                                  warning_about(entry, "to keep Tempo's, set " + settings));
+      const bool is_at_same_index =
+          index < stored_entries_.size() && stored_entries_[index].name == entry.name;
+      const std::vector<std::string_view> caps = omitted_caps(
+          entry, is_at_same_index ? &stored_entries_[index] : find_previous_entry(entry.name));
+      if (caps.empty() || !is_entry_fully_known(entry) || !accepts_spans(entry)) continue;
+      if (!charge_for_entry(entry, effort)) return handle_spent_budget(effort);
+      if (const std::string settings = format_cap_settings(entry, caps); !settings.empty())
+        config_map_.findings.note(
+            new_file_.text->key,
+            make_lifted_cap_warning(entry, "to keep Tempo's, set " + settings));
     }
   }
 
  private:
-  [[nodiscard]] bool pay_for(const tempo::Tenant& entry, Effort& effort) const {
+  [[nodiscard]] bool charge_for_entry(const tempo::Tenant& entry, Effort& effort) const {
     constexpr std::uint64_t instructions_per_entry = 20'000;
     return effort.spend(
         steps_for_limits(config_map_.rule.limits, {&entry, 1}) +
@@ -125,46 +133,51 @@ class LiftedCaps {
         "comparing the tenants");
   }
 
-  // An error must not hide behind other tenants.
-  void give_up(const Effort& effort) {
-    if (is_raised_to_error(config_map_))
-      config_map_.findings.note(written_.text->key, yaml::too_costly(effort, {}));
+  // If a lifted cap is an error, running out of budget is reported, so that padding the file with
+  // other tenants cannot hide the error. Otherwise the remaining entries are skipped.
+  void handle_spent_budget(const Effort& effort) {
+    if (is_lifted_cap_an_error(config_map_))
+      config_map_.findings.note(new_file_.text->key, yaml::too_costly(effort, {}));
     else
       config_map_.findings.leave_rest();
   }
 
   // Returns the stored entry that applied to the tenant, or null if the defaults did.
-  const tempo::Tenant* earlier_entry(std::string_view name) {
-    if (stored_by_name_.empty()) stored_by_name_ = by_name(stored_);
+  const tempo::Tenant* find_previous_entry(std::string_view name) {
+    if (stored_by_name_.empty()) stored_by_name_ = by_name(stored_entries_);
     auto found = stored_by_name_.find(name);
     if (found == stored_by_name_.end()) found = stored_by_name_.find("*");
     return found == stored_by_name_.end() ? nullptr : found->second;
   }
 
   static std::vector<std::string_view> omitted_caps(const tempo::Tenant& entry,
-                                                    const tempo::Tenant* earlier) {
+                                                    const tempo::Tenant* previous_entry) {
     std::vector<std::string_view> caps;
     for (const std::string_view cap : built_in_caps)
-      if (entry.field(cap) == nullptr && (earlier == nullptr || sets_above_zero(*earlier, cap)))
+      if (entry.field(cap) == nullptr &&
+          (previous_entry == nullptr || has_positive_value(*previous_entry, cap)))
         caps.push_back(cap);
     return caps;
   }
 
-  // Without a tempo.yaml, Tempo's own defaults are assumed.
-  const tempo::EffectiveConfig& config() {
+  // Returns the effective configuration, which is built on first use. Without a tempo.yaml, Tempo's
+  // built-in defaults are assumed.
+  const tempo::EffectiveConfig& load_effective_config() {
     if (config_) return *config_;
     const ReadConfig* file = config_map_.files.config_for_tenants(config_map_, Side::written);
     config_.emplace(
         tempo::ConfigSources{.version = config_map_.new_version.version,
                              .layers = {file == nullptr ? tempo::ConfigLayer() : file->layer()},
                              .containers = config_map_.review.setup.containers});
-    has_one_tenant_ = file != nullptr && !config_->multitenancy().may_be_on();
+    is_single_tenant_ = file != nullptr && !config_->multitenancy().may_be_on();
     limits_ = config_map_.limits_here(config_map_.rule.limits);
     return *config_;
   }
 
-  // Such a limit either forbids the cure, or reports the omission itself.
-  [[nodiscard]] bool is_left_to_policy(const tempo::Tenant& entry, std::string_view cap) const {
+  // Returns whether a limit of the policy either forbids the entry to set the cap, or already
+  // reports its omission.
+  [[nodiscard]] bool is_cap_governed_by_policy(const tempo::Tenant& entry,
+                                               std::string_view cap) const {
     return std::ranges::any_of(limits_, [&](const Limit& limit) {
       const bool demands_cap =
           limit.path == cap && limit.mode >= Mode::warn && (limit.max || limit.required);
@@ -172,16 +185,17 @@ class LiftedCaps {
     });
   }
 
-  // Returns a text such as "'global.max_bytes_per_trace' to 5000000", or "" if the entry needs none
-  // of these caps.
-  std::string settings_to_keep(const tempo::Tenant& entry, std::span<const std::string_view> caps) {
+  // Returns a phrase such as "'global.max_bytes_per_trace' to 5000000", or "" if the entry needs
+  // none of these caps.
+  std::string format_cap_settings(const tempo::Tenant& entry,
+                                  std::span<const std::string_view> caps) {
     if (caps.empty()) return {};
-    const tempo::EffectiveConfig& settings = config();
-    if (has_one_tenant_ && !is_one_of(entry.name, {"single-tenant", "*"})) return {};
+    const tempo::EffectiveConfig& settings = load_effective_config();
+    if (is_single_tenant_ && !is_one_of(entry.name, {"single-tenant", "*"})) return {};
     std::vector<std::string> fields;
     for (const std::string_view cap : caps) {
       const tempo::Setting value = settings.limit(nullptr, cap);
-      if (value.origin != tempo::Setting::Origin::builtin || is_left_to_policy(entry, cap))
+      if (value.origin != tempo::Setting::Origin::builtin || is_cap_governed_by_policy(entry, cap))
         continue;
       fields.push_back(in_quotes(is_flat(entry) ? cap.substr(cap.find('.') + 1) : cap) + " to " +
                        std::to_string(value.number));
@@ -190,12 +204,12 @@ class LiftedCaps {
   }
 
   ConfigMapUnderRule& config_map_;
-  const std::vector<tempo::Tenant>& stored_;
-  const TempoFile& written_;
+  const std::vector<tempo::Tenant>& stored_entries_;
+  const TempoFile& new_file_;
   TenantsByName stored_by_name_;
-  // These three are read when the first tenant needs them.
+  // load_effective_config() fills in the next three members on first use.
   std::optional<tempo::EffectiveConfig> config_;
-  bool has_one_tenant_ = false;
+  bool is_single_tenant_ = false;
   std::vector<Limit> limits_;
 };
 
@@ -204,15 +218,18 @@ class LiftedCaps {
 void warn_of_lifted_caps(FilesOfWrite& files) {
   ConfigMapUnderRule* config_map = files.find_evaluation(TextFormat::overrides);
   if (config_map == nullptr || !config_map->was_selected || !config_map->is_selected) return;
-  if (is_spared_as_operators(*config_map)) return;
-  const TempoFile stored = files.in_object(TextFormat::overrides, Side::stored);
-  const TempoFile written = files.in_object(TextFormat::overrides, Side::written);
-  if (written.text == nullptr || stored.has_same_text(written) || !written.is_usable()) return;
-  if (stored.is_unreadable() || stored.is_refused() || stored.tenants().hides_tenants) return;
-  LiftedCaps caps(*config_map, stored, written);
-  caps.add_to_refusals();
+  if (is_exempt_as_operator_managed(*config_map)) return;
+  const TempoFile stored_file = files.in_object(TextFormat::overrides, Side::stored);
+  const TempoFile new_file = files.in_object(TextFormat::overrides, Side::written);
+  if (new_file.text == nullptr || stored_file.has_same_text(new_file) || !new_file.is_usable())
+    return;
+  if (stored_file.is_unreadable() || stored_file.is_refused() ||
+      stored_file.tenants().hides_tenants)
+    return;
+  LiftedCapsChecker checker(*config_map, stored_file, new_file);
+  checker.add_caps_to_refusal_hints();
   // The original of a preflight copy is written next, and gets the warnings then.
-  if (!config_map->review.is_of_copy) caps.report();
+  if (!config_map->review.is_of_copy) checker.report_lifted_caps();
 }
 
 }  // namespace tempo_admission::policy

@@ -49,22 +49,23 @@ namespace {
 // these states, so they must not move.
 struct ComparedStates {
   ComparedStates(const FilePair& stored, const FilePair& updated)
-      : before(stored.state()), after(updated.state()) {}
+      : before(stored.retention_and_storage()), after(updated.retention_and_storage()) {}
 
   RetentionAndStorage before;
   RetentionAndStorage after;
 };
 
 // Returns whether the cause is about one tenant, and `state` has no entry for that tenant.
-bool names_tenant_absent_from(const RetentionAndStorage& state, const LossCause& cause) {
+bool is_tenant_absent_from(const RetentionAndStorage& state, const LossCause& cause) {
   return !cause.tenant.empty() && state.find_tenant_block(cause.tenant) == nullptr;
 }
 
 // Charges the estimated cost of comparing the files, and returns false if the budget does not
 // suffice.
-bool pay_for_loss_search(const FilePair& before, const FilePair& after, const Model& model,
-                         Effort& budget) {
-  const std::uint64_t cpu_instructions = before.instructions(model) + after.instructions(model);
+bool charge_for_loss_search(const FilePair& before, const FilePair& after, const Model& model,
+                            Effort& budget) {
+  const std::uint64_t cpu_instructions =
+      before.estimate_instructions(model) + after.estimate_instructions(model);
   return budget.spend(steps_of(cpu_instructions), "looking for lost traces");
 }
 
@@ -89,17 +90,18 @@ class UpdateComparison {
         before_(before),
         after_(after) {}
 
-  // Compares the stored and the new ConfigMap alone, and adds the neighbour where doubt remains.
-  [[nodiscard]] std::vector<LossCause> causes() {
+  // Compares the stored ConfigMap with the new one. Also reads the neighbour if that can confirm or
+  // rule out a loss.
+  [[nodiscard]] std::vector<LossCause> find_causes() {
     if (before_.has_config() && !after_.has_config()) return {cause_for_removed_config()};
-    if (!pay_for_loss_search(before_, after_, review_.model, budget_for_stored_files_))
+    if (!charge_for_loss_search(before_, after_, review_.model, budget_for_stored_files_))
       return {cause_for_oversized_files()};
     std::vector<LossCause> causes =
         find_loss_causes(object_alone_.before, object_alone_.after, review_.request.namespace_name);
     const bool changes_path = add_changed_overrides_path(causes);
     record_if_nothing_is_shortened(causes);
     if (!changes_path && is_neighbour_worth_reading(causes))
-      causes = refined_by_neighbour(std::move(causes));
+      causes = refine_with_neighbour(std::move(causes));
     for (LossCause& cause : causes) {
       cause.hidden = parts_to_hide(cause);
       mark_if_known_retention_is_replaced(cause);
@@ -119,8 +121,9 @@ class UpdateComparison {
     const bool is_old_path_comparable = old_path.is_known() || old_path.has_variable;
     if (!after_.has_config() || !is_old_path_comparable || old_path.is_same(new_path)) return false;
 
-    // A path is presumed to mean this ConfigMap's own overrides file if it ends in that file's
-    // name. For any other file name, the comparison has added a cause about unseen entries.
+    // A path is presumed to refer to this ConfigMap's overrides file if it ends in that file's
+    // name. For any other file name, the comparison has added a cause of the kind
+    // `unseen_overrides`.
     const auto is_about_unseen_entries = [](const LossCause& cause) {
       return cause.kind == LossCause::Kind::unseen_overrides;
     };
@@ -136,7 +139,7 @@ class UpdateComparison {
     changed_path.evidence.add(Evidence::certain_if_strict);
     // A move from /a/overrides.yaml to /b/overrides.yaml is harmless if the mount moves too.
     if (means_own_file) changed_path.evidence.add(Evidence::incomplete);
-    // The changed path tells the user more than the cause about unseen entries, and replaces it.
+    // The changed path is more informative than the `unseen_overrides` cause, and replaces it.
     std::erase_if(causes, is_about_unseen_entries);
     causes.push_back(std::move(changed_path));
     return true;
@@ -149,9 +152,10 @@ class UpdateComparison {
       review_.history->record_no_retention_shortened();
   }
 
-  // The neighbour can settle an uncertain loss. Its entries can even refute a certain loss, by
-  // showing that no tenant uses a shortened default of tempo.yaml. That counts only for a guarded
-  // neighbour, which means that a later harmful change of those entries would be refused.
+  // Returns whether the neighbour can change the result. It can decide an uncertain loss. Its
+  // entries can even rule out a certain loss, by showing that no tenant uses a shortened default of
+  // tempo.yaml. That is trusted only if the neighbour is guarded, which means that a later harmful
+  // change of those entries would be refused.
   [[nodiscard]] bool is_neighbour_worth_reading(const std::vector<LossCause>& causes) const {
     if (review_.neighbour == nullptr) return false;
     const bool may_refute = review_.neighbour->is_guarded && after_.has_config();
@@ -162,19 +166,20 @@ class UpdateComparison {
 
   // Repeats the comparison with the neighbour's file on both sides, and joins the results. Returns
   // `causes_alone` unchanged if the neighbour cannot be used.
-  std::vector<LossCause> refined_by_neighbour(std::vector<LossCause> causes_alone) {
+  std::vector<LossCause> refine_with_neighbour(std::vector<LossCause> causes_alone) {
     Neighbour& neighbour = *review_.neighbour;
     if (after_.has_config() && !files_.is_same_installation(object_alone_.after.overrides_path))
       return causes_alone;
-    const auto both = files_.complete_with_neighbour({.before = before_, .after = after_});
-    if (!both) return causes_alone;
-    if (!pay_for_loss_search(both->before, both->after, review_.model, neighbour.effort)) {
-      // This flag tells the user that the neighbour was not read.
+    const auto both_files = files_.complete_with_neighbour({.before = before_, .after = after_});
+    if (!both_files) return causes_alone;
+    if (!charge_for_loss_search(both_files->before, both_files->after, review_.model,
+                                neighbour.effort)) {
+      // This flag makes the response mention that the neighbour was not read.
       neighbour.should_report_unread = true;
       return causes_alone;
     }
-    const ComparedStates& states = with_neighbour_.emplace(both->before, both->after);
-    // If tempo.yaml is in the neighbour, this test has only now become possible.
+    const ComparedStates& states = with_neighbour_.emplace(both_files->before, both_files->after);
+    // If tempo.yaml is in the neighbour, the pairing could not be verified before reading it.
     if (!files_.is_same_installation(states.after.overrides_path)) return causes_alone;
     return merge_neighbour_causes(
         std::move(causes_alone),
@@ -182,8 +187,9 @@ class UpdateComparison {
         neighbour.is_guarded ? NeighbourTrust::guarded : NeighbourTrust::unguarded);
   }
 
-  // Returns which of the old value, the new value and the tenant's name only the neighbour shows.
-  [[nodiscard]] LossCause::Hidden parts_from_neighbour(const LossCause& cause) const {
+  // Returns which parts of the cause (old value, new value, tenant name) are known only from the
+  // neighbour.
+  [[nodiscard]] LossCause::Hidden parts_known_only_from_neighbour(const LossCause& cause) const {
     if (!cause.is_revealed_by_neighbour()) return LossCause::Hidden();
     const TextFormat neighbours_file =
         after_.has_config() ? TextFormat::overrides : TextFormat::config;
@@ -193,18 +199,18 @@ class UpdateComparison {
     };
     return {.before = file_that_sets(*cause.before) == neighbours_file,
             .after = file_that_sets(*cause.after) == neighbours_file,
-            .tenant = names_tenant_absent_from(object_alone_.after, cause) &&
-                      names_tenant_absent_from(object_alone_.before, cause)};
+            .tenant = is_tenant_absent_from(object_alone_.after, cause) &&
+                      is_tenant_absent_from(object_alone_.before, cause)};
   }
 
   // The user may have no right to read a fetched ConfigMap, so no message may show its contents.
   [[nodiscard]] LossCause::Hidden parts_to_hide(const LossCause& cause) const {
-    const LossCause::Hidden from_neighbour = parts_from_neighbour(cause);
+    const LossCause::Hidden from_neighbour = parts_known_only_from_neighbour(cause);
     if (!review_.is_of_copy) return from_neighbour;
-    // The stored object of a preflight copy is fetched too.
+    // For a preflight copy, the stored object was fetched too, so its contents are also hidden.
     return {.before = true,
             .after = from_neighbour.after,
-            .tenant = names_tenant_absent_from(object_alone_.after, cause)};
+            .tenant = is_tenant_absent_from(object_alone_.after, cause)};
   }
 
   // A strict policy treats it as a certain loss if an unknown retention replaces a known retention.
@@ -216,8 +222,8 @@ class UpdateComparison {
       cause.evidence.add(Evidence::unread_neighbour);
   }
 
-  // Returns whether the loss only takes back what the ConfigMap's last change gave, as a rollback
-  // does. Such a loss only warns.
+  // Returns whether the loss only reverts the ConfigMap's last change, as a rollback does. Such a
+  // loss only warns.
   [[nodiscard]] bool is_harmless_undo(const LossCause& cause) const {
     if (review_.history == nullptr || !review_.history->is_undo()) return false;
     const bool has_all_files = after_.has_config() && object_alone_.after.has_all_entries();
@@ -232,13 +238,13 @@ class UpdateComparison {
                (with_neighbour_ ? *with_neighbour_ : object_alone_).after.overrides_path);
   }
 
-  // Running pods reload the overrides at once, but read tempo.yaml only at their start. If an
-  // update changes both files, they run with the old tempo.yaml and the new overrides for a while.
-  // This adds the interim losses of that mixture to the lasting losses in `causes`.
+  // Running pods reload the overrides at once, but read tempo.yaml only at startup. If an update
+  // changes both files, they run with the old tempo.yaml and the new overrides for a while. This
+  // adds the losses of that interim state to the lasting losses in `causes`.
   void add_losses_until_restart(std::vector<LossCause>& causes) {
-    const FilePair mixture = before_.with(after_.overrides);
-    if (!before_.has_config() || mixture.is_same(before_) || mixture.is_same(after_) ||
-        mixture.is_refused())
+    const FilePair interim_files = before_.with_file(after_.overrides);
+    if (!before_.has_config() || interim_files.is_same(before_) || interim_files.is_same(after_) ||
+        interim_files.is_refused())
       return;
     const auto new_retention_of = [](const LossCause& cause) { return cause.after->number; };
     // Two causes have the same subject if they are about the same setting of the same tenants.
@@ -251,7 +257,8 @@ class UpdateComparison {
       return interim.is_certain() && new_retention_of(interim) < lasting->second;
     };
     for (LossCause& interim :
-         find_loss_causes(object_alone_.before, until_restart_.emplace(mixture.state()))) {
+         find_loss_causes(object_alone_.before,
+                          state_until_restart_.emplace(interim_files.retention_and_storage()))) {
       if (!is_worse_than_lasting_loss(interim)) continue;
       interim.lasts_until_restart = true;
       interim.evidence.add(Evidence::incomplete);
@@ -261,7 +268,7 @@ class UpdateComparison {
   }
 
   // Tempo 3 moved the retention out of the section `compactor`. Without a version label, the new
-  // file may still be read by Tempo 2, whose compactor ignores the new place. This adds that
+  // file may still be read by Tempo 2, whose compactor ignores the new field. This adds that
   // possible loss, unless the update has other losses.
   void add_loss_if_still_tempo_2(std::vector<LossCause>& causes) {
     const auto is_in_compactor_section = [](const RetentionAndStorage& state) {
@@ -272,10 +279,10 @@ class UpdateComparison {
                                  !is_in_compactor_section(object_alone_.after);
     if (!causes.empty() || !moves_retention || !after_.may_be_read_by(tempo::Version::v2_10))
       return;
-    causes =
-        find_loss_causes(object_alone_.before,
-                         for_tempo_2_.emplace(after_.state(unknown_setup, tempo::Version::v2_10)),
-                         review_.request.namespace_name);
+    causes = find_loss_causes(
+        object_alone_.before,
+        tempo_2_state_.emplace(after_.retention_and_storage(unknown_setup, tempo::Version::v2_10)),
+        review_.request.namespace_name);
     for (LossCause& cause : causes) {
       cause.missing = "without a version label, Tempo 2 may still read this file";
       cause.is_only_in_tempo_2 = true;
@@ -291,19 +298,20 @@ class UpdateComparison {
   // The causes point into these states.
   const ComparedStates object_alone_{before_, after_};
   std::optional<ComparedStates> with_neighbour_;
-  std::optional<RetentionAndStorage> until_restart_;
-  std::optional<RetentionAndStorage> for_tempo_2_;
+  std::optional<RetentionAndStorage> state_until_restart_;
+  std::optional<RetentionAndStorage> tempo_2_state_;
 };
 
-// A stored file is compared only if it was Tempo's: either the rule selected its ConfigMap, or the
-// ConfigMap lacks Tempo's label but has Tempo's files.
-ConfigMapUnderRule* if_comparable(ConfigMapUnderRule* evaluation) {
+// Returns `evaluation` if the stored file is known to be Tempo's and so can be compared, or else
+// null. That is known if the rule selected the stored ConfigMap, or if the ConfigMap lacks Tempo's
+// label but has Tempo's files.
+ConfigMapUnderRule* comparable_or_null(ConfigMapUnderRule* evaluation) {
   return evaluation != nullptr && (evaluation->was_selected || evaluation->is_unlabelled)
              ? evaluation
              : nullptr;
 }
 
-bool looks_for_losses(const ConfigMapUnderRule& config_map) {
+bool needs_loss_check(const ConfigMapUnderRule& config_map) {
   return config_map.request.operation == kube::Operation::update &&
          config_map.model.loss_mode != Mode::off;
 }
@@ -311,10 +319,11 @@ bool looks_for_losses(const ConfigMapUnderRule& config_map) {
 FileChange comparable_files(const FilesOfWrite& files) {
   FileChange change = files.in_object();
   for (const TextFormat format : {TextFormat::config, TextFormat::overrides})
-    if (if_comparable(files.find_evaluation(format)) == nullptr)
-      change = change.with({.format = format});
-  // An unreadable file has no settings to compare, and a first tempo.yaml nothing to be compared
-  // with. Such a file counts as unchanged, so that it does not hide what the other file loses.
+    if (comparable_or_null(files.find_evaluation(format)) == nullptr)
+      change = change.with_unchanged_file({.format = format});
+  // An unreadable file has no settings to compare, and a newly added tempo.yaml has no earlier
+  // version. Such a file counts as unchanged, so that it does not hide the losses that the other
+  // file causes.
   auto& [before, after] = change;
   if (before.is_same(after)) return change;
   if (after.has_config() && (!before.has_config() || after.config.is_unreadable()))
@@ -323,20 +332,21 @@ FileChange comparable_files(const FilesOfWrite& files) {
   return change;
 }
 
-bool is_about_store(std::string_view path) {
+bool is_storage_backend_path(std::string_view path) {
   return std::ranges::any_of(std::array{"backend", "local", "s3", "gcs", "azure"}, [&](auto name) {
     return is_at_or_below(path, std::string("storage.trace.") + name);
   });
 }
 
 // Returns the errors for which the write is refused even if its losses are confirmed.
-std::vector<const Diagnostic*> other_errors_in(std::span<ConfigMapUnderRule* const> evaluations,
-                                               const FilePair& written) {
+std::vector<const Diagnostic*> collect_other_errors(
+    std::span<ConfigMapUnderRule* const> evaluations, const FilePair& new_files) {
   std::vector<const Diagnostic*> errors;
   for (const ConfigMapUnderRule* evaluation : evaluations)
     std::ranges::copy(evaluation->findings.refusals(), std::back_inserter(errors));
-  // What only a failed expansion causes will end as a warning.
-  if (const ReadConfig* config = written.config.config();
+  // If Tempo runs with this file as long as variables are not expanded, the errors from expanding
+  // them are later lowered to warnings.
+  if (const ReadConfig* config = new_files.config.config();
       config != nullptr && config->runs_only_unexpanded)
     std::erase_if(errors, [](const Diagnostic* error) { return error->code.starts_with("env/"); });
   return errors;
@@ -344,10 +354,10 @@ std::vector<const Diagnostic*> other_errors_in(std::span<ConfigMapUnderRule* con
 
 // Drops the losses that come from an invalid value. The write is refused for that value anyway, so
 // the user should correct it before being asked to confirm a loss.
-void drop_refused_values(const std::vector<const Diagnostic*>& errors,
-                         std::vector<LossCause>& causes) {
+void drop_losses_from_invalid_values(const std::vector<const Diagnostic*>& errors,
+                                     std::vector<LossCause>& causes) {
   const bool has_invalid_store = std::ranges::any_of(
-      errors, [](const Diagnostic* error) { return is_about_store(error->path); });
+      errors, [](const Diagnostic* error) { return is_storage_backend_path(error->path); });
   std::erase_if(causes, [&](const LossCause& cause) {
     const bool moves_store =
         cause.kind == LossCause::Kind::storage || cause.kind == LossCause::Kind::endpoint;
@@ -356,11 +366,11 @@ void drop_refused_values(const std::vector<const Diagnostic*>& errors,
   });
 }
 
-// A rule can forbid a namespace to have foreign entries, which are for other teams' tenants.
-// Removing such an entry obeys the policy, so its uncertain losses are dropped. A rule in a weaker
-// mode than the check of losses excuses nothing.
-void drop_doubts_about_foreign_entries(std::span<ConfigMapUnderRule* const> evaluations,
-                                       std::vector<LossCause>& causes) {
+// Drops the uncertain losses from removing foreign entries. A rule can forbid a namespace to have
+// entries for other teams' tenants, so removing such an entry obeys the policy. A rule is ignored
+// here if its mode is weaker than the policy's `lossMode`.
+void drop_uncertain_foreign_losses(std::span<ConfigMapUnderRule* const> evaluations,
+                                   std::vector<LossCause>& causes) {
   for (const ConfigMapUnderRule* evaluation : evaluations) {
     if (evaluation->rule.mode < evaluation->model.loss_mode) continue;
     std::erase_if(causes, [&](const LossCause& cause) {
@@ -376,9 +386,10 @@ std::string_view chart_name_of(const kube::Object& object) {
   return label.substr(0, std::max<std::size_t>(label.find_first_of("0123456789"), 1) - 1);
 }
 
-// Collects what the messages about losses need. A user can confirm a loss by the digest of the
-// files. A write with other errors gets no digest, because correcting them would change it.
-ChangeContext context_of(const Review& review, const std::vector<const Diagnostic*>& errors) {
+// Builds the context for the findings about losses. A user can confirm a loss by the digest of the
+// files. A write with other errors gets no digest, because fixing those errors would change it.
+ChangeContext build_change_context(const Review& review,
+                                   const std::vector<const Diagnostic*>& errors) {
   const kube::AdmissionRequest& request = review.request;
   return {.namespace_name = request.namespace_name,
           .writer = chart_name_of(request.object),  // The chart that generates the files.
@@ -402,33 +413,34 @@ bool sees_all_entries(const FilePair& files, const ConfigMapUnderRule& config_ma
 }  // namespace
 
 void note_lost_traces(const FilesOfWrite& files) {
-  ConfigMapUnderRule* under_config_rule = if_comparable(files.find_evaluation(TextFormat::config));
-  ConfigMapUnderRule* under_tenant_rule =
-      if_comparable(files.find_evaluation(TextFormat::overrides));
+  ConfigMapUnderRule* config_evaluation =
+      comparable_or_null(files.find_evaluation(TextFormat::config));
+  ConfigMapUnderRule* overrides_evaluation =
+      comparable_or_null(files.find_evaluation(TextFormat::overrides));
   ConfigMapUnderRule* primary =
-      under_config_rule != nullptr ? under_config_rule : under_tenant_rule;
-  if (primary == nullptr || !looks_for_losses(*primary)) return;
+      config_evaluation != nullptr ? config_evaluation : overrides_evaluation;
+  if (primary == nullptr || !needs_loss_check(*primary)) return;
   const auto [before, after] = comparable_files(files);
   if (before.is_same(after)) return;
   UpdateComparison comparison(*primary, before, after);
-  std::vector<LossCause> causes = comparison.causes();
-  const auto errors = other_errors_in(files.evaluations(), after);
-  drop_refused_values(errors, causes);
-  drop_doubts_about_foreign_entries(files.evaluations(), causes);
+  std::vector<LossCause> causes = comparison.find_causes();
+  const auto errors = collect_other_errors(files.evaluations(), after);
+  drop_losses_from_invalid_values(errors, causes);
+  drop_uncertain_foreign_losses(files.evaluations(), causes);
   if (causes.empty()) return;
-  // Tempo can refuse a readable file, for example for one unknown field. The losses then wait for a
-  // repair of the file, so a warning calls them only possible.
+  // Tempo can refuse a readable file, for example for one unknown field. No traces are lost until
+  // the file is fixed, so a warning describes the losses only as possible.
   if (after.is_refused()) downgrade_if_losses_only_warn(causes, primary->model);
-  ChangeContext context = context_of(primary->review, errors);
+  ChangeContext context = build_change_context(primary->review, errors);
   context.sees_all_entries = sees_all_entries(after, *primary);
   RemovalDigests removals(before.overrides.tenants(), after.overrides.tenants());
   if (!after.has_config()) context.removals = &removals;
   for (Loss& loss : build_loss_findings(primary->model, context, std::move(causes))) {
-    ConfigMapUnderRule* under_rule_of_file =
-        loss.file == TextFormat::config ? under_config_rule : under_tenant_rule;
+    ConfigMapUnderRule* file_evaluation =
+        loss.file == TextFormat::config ? config_evaluation : overrides_evaluation;
     // A position in the neighbour's file would mean nothing in this object.
-    if (under_rule_of_file == nullptr) loss.finding.what.position = Position();
-    ConfigMapUnderRule& reporting = under_rule_of_file != nullptr ? *under_rule_of_file : *primary;
+    if (file_evaluation == nullptr) loss.finding.what.position = Position();
+    ConfigMapUnderRule& reporting = file_evaluation != nullptr ? *file_evaluation : *primary;
     loss.finding.key = after.file(reporting.rule.format).key;
     reporting.findings.add(std::move(loss.finding), loss.handling);
   }

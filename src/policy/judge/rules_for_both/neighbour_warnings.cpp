@@ -38,14 +38,14 @@ bool policy_reviews_workloads(const Model& policy_model) {
 // The warning "the metrics-generator has no processors" is also given when Tempo's workloads are
 // reviewed. At a first install that review is more reliable, because both ConfigMaps exist by then.
 // This returns whether to drop the warning here, so that the user does not get it twice.
-bool is_left_to_workload(const Review& review, const Diagnostic& warning) {
+bool is_reported_by_workload_review(const Review& review, const Diagnostic& warning) {
   if (warning.detail != Detail::lacks_processors) return false;
   const bool is_creation = !review.request.old_object.present();
   return is_creation && policy_reviews_workloads(review.model);
 }
 
 // Returns the problems that the two files have together, or none if Tempo would not load both.
-Diagnostics findings_of_pair(const FilePair& files, const ConfigMapUnderRule& config_map) {
+Diagnostics check_file_pair(const FilePair& files, const ConfigMapUnderRule& config_map) {
   const ReadConfig* config = files.config.config();
   if (config == nullptr || files.is_unreadable() || files.is_refused() ||
       !config_map.files.is_same_installation(*config))
@@ -56,32 +56,33 @@ Diagnostics findings_of_pair(const FilePair& files, const ConfigMapUnderRule& co
                                            .key = files.overrides.key},
                                           config_map.review.neighbour->effort);
   std::erase_if(warnings, [&](const Diagnostic& warning) {
-    return is_left_to_workload(config_map.review, warning) ||
+    return is_reported_by_workload_review(config_map.review, warning) ||
            config_map.findings.collector().suppresses(warning);
   });
   return warnings;
 }
 
-std::string advice_to_scan(const Review& review) {
+std::string scan_command_hint(const Review& review) {
   return "for details, run: " + scan_command(review.request.namespace_name).text();
 }
 
-// Returns whether the warning says that a written entry lacks settings of the neighbour's defaults.
-bool is_about_written_entry(const Review& review, const Diagnostic& warning) {
+// Returns whether the warning says that an entry in the reviewed overrides file lacks settings from
+// the defaults in the neighbour's tempo.yaml.
+bool is_about_lost_defaults(const Review& review, const Diagnostic& warning) {
   return warning.code == code::configmap_defaults_lost.code && has_config_elsewhere(review);
 }
 
-// Replaces all that could quote the neighbour with general words. A tenant of the neighbour is
-// identified only by its line.
-void hide_neighbour(const Review& review, Diagnostic& warning) {
-  const std::string name = in_quotes(review.neighbour->name);
+// Replaces every part of the warning that could quote the neighbour with generic wording. A tenant
+// in the neighbour is identified only by its line number.
+void redact_neighbour_details(const Review& review, Diagnostic& warning) {
+  const std::string quoted_name = in_quotes(review.neighbour->name);
   warning.message = meaning_of(warning);
   warning.hint = advice_for(warning.detail);
-  if (warning.hint.empty() && is_about_written_entry(review, warning)) {
+  if (warning.hint.empty() && is_about_lost_defaults(review, warning)) {
     warning.message = "the entry does not inherit overrides.defaults";
     warning.hint = "copy those settings, such as processors, into the entry";
   }
-  if (warning.hint.empty()) warning.hint = advice_to_scan(review);
+  if (warning.hint.empty()) warning.hint = scan_command_hint(review);
   warning.edits.clear();
   warning.offending_value.clear();
   // The position, the tenant and the path refer to the overrides file. They need hiding only if
@@ -89,17 +90,17 @@ void hide_neighbour(const Review& review, Diagnostic& warning) {
   const bool neighbour_holds_overrides = !has_config_elsewhere(review);
   if (!neighbour_holds_overrides) return;
   if (warning.position.known())
-    warning.message.insert(0,
-                           "line " + std::to_string(warning.position.line) + " of " + name + ": ");
+    warning.message.insert(
+        0, "line " + std::to_string(warning.position.line) + " of " + quoted_name + ": ");
   warning.position = Position();
   warning.tenant_name.clear();
   warning.path.clear();
 }
 
 // Marks the warnings that the stored file had too, and puts the new ones first.
-Diagnostics with_old_marked(Diagnostics warnings, const Diagnostics& stored) {
+Diagnostics mark_old_warnings(Diagnostics warnings, const Diagnostics& stored_warnings) {
   std::set<std::string> stored_identities;
-  for (const Diagnostic& warning : stored)
+  for (const Diagnostic& warning : stored_warnings)
     stored_identities.insert(identity_across_states(warning));
   for (Diagnostic& warning : warnings)
     warning.is_old = stored_identities.contains(identity_across_states(warning));
@@ -109,19 +110,21 @@ Diagnostics with_old_marked(Diagnostics warnings, const Diagnostics& stored) {
 
 // Reports the first few warnings. The rest and the suppressed ones are not counted, because their
 // number would reveal how many tenants the neighbour has.
-void keep_neighbour_warnings(Diagnostics warnings, const TempoFile& written,
-                             ConfigMapUnderRule& config_map) {
+void report_neighbour_warnings(Diagnostics warnings, const TempoFile& new_file,
+                               ConfigMapUnderRule& config_map) {
   constexpr std::size_t max_neighbour_warnings = 20;
-  std::size_t kept = 0;
-  std::set<std::tuple<std::string, Detail, bool>> told;
+  std::size_t reported_count = 0;
+  std::set<std::tuple<std::string, Detail, bool>> reported_kinds;
   for (Diagnostic& warning : warnings) {
-    // Without their tenants and fields, the warnings of one kind would differ only in their lines.
-    const bool is_repeat = !told.emplace(warning.code, warning.detail, warning.is_old).second;
+    // If the overrides are in the neighbour, their tenants and fields are redacted. Warnings of one
+    // kind would then differ only in their line numbers, so only the first is reported.
+    const bool is_repeat =
+        !reported_kinds.emplace(warning.code, warning.detail, warning.is_old).second;
     if (is_repeat && !has_config_elsewhere(config_map.review)) continue;
-    if (kept++ == max_neighbour_warnings) return;
-    hide_neighbour(config_map.review, warning);
+    if (reported_count++ == max_neighbour_warnings) return;
+    redact_neighbour_details(config_map.review, warning);
     // Advice never refuses a write, whatever the rule's mode is.
-    config_map.findings.note(written.text->key, std::move(warning),
+    config_map.findings.note(new_file.text->key, std::move(warning),
                              {Evidence::advice, Evidence::fetched_file});
   }
 }
@@ -133,32 +136,33 @@ void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files
   ConfigMapUnderRule* evaluation = files.find_evaluation(other_format(neighbour.rule.format));
   if (evaluation == nullptr || !evaluation->is_selected) return;
   ConfigMapUnderRule& config_map = *evaluation;
-  // A deployment tool can create a copy of a ConfigMap, to learn whether the real write would be
-  // refused. These warnings never refuse, and are left to the real write. After a refused copy no
-  // real write follows, so its answer says which entries lack the defaults.
+  // A deployment tool can create a preflight copy of a ConfigMap, to learn whether the real write
+  // would be refused. These warnings never refuse a write, so they normally wait for the real one.
+  // But no real write follows a refused copy, so its response does list the entries that lack the
+  // defaults.
   const bool is_copy = config_map.review.is_of_copy;
   if (is_copy && config_map.findings.refusals().empty()) return;
   const auto [before, after] = files.in_object();
-  const TempoFile& written = after.file(config_map.rule.format);
-  const TempoFile& stored = before.file(config_map.rule.format);
-  if (!written.is_present() || stored.has_same_text(written)) return;
+  const TempoFile& new_file = after.file(config_map.rule.format);
+  const TempoFile& stored_file = before.file(config_map.rule.format);
+  if (!new_file.is_present() || stored_file.has_same_text(new_file)) return;
   const TempoFile fetched = files.in_neighbour(neighbour.rule.format);
   if (!fetched.is_present()) return;
-  Diagnostics warnings = findings_of_pair(after.with(fetched), config_map);
+  Diagnostics warnings = check_file_pair(after.with_file(fetched), config_map);
   std::erase_if(warnings, [&](const Diagnostic& warning) {
-    return is_copy && !is_about_written_entry(config_map.review, warning);
+    return is_copy && !is_about_lost_defaults(config_map.review, warning);
   });
-  if (!warnings.empty() && stored.is_present())
-    warnings =
-        with_old_marked(std::move(warnings), findings_of_pair(before.with(fetched), config_map));
+  if (!warnings.empty() && stored_file.is_present())
+    warnings = mark_old_warnings(std::move(warnings),
+                                 check_file_pair(before.with_file(fetched), config_map));
   // The checks stop halfway if they use up their budget of work, and their result is then dropped.
   if (neighbour.effort.is_spent()) return;
-  keep_neighbour_warnings(std::move(warnings), written, config_map);
+  report_neighbour_warnings(std::move(warnings), new_file, config_map);
 }
 
 void replace_advice_to_scan(const Review& review, Decision& decision) {
   if (std::ranges::none_of(decision.findings, denies)) return;
-  const std::string scan_for_details = advice_to_scan(review);
+  const std::string scan_for_details = scan_command_hint(review);
   for (Finding& finding : decision.findings) {
     std::string& hint = finding.what.hint;
     if (hint == scan_for_details)

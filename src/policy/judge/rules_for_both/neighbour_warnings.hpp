@@ -15,8 +15,8 @@ namespace tempo_admission::policy {
 // neighbour, because the user may have no right to read it.
 void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files);
 
-// Some warnings about a ConfigMap send the user to `scan`, which sees only stored objects. If the
-// decision refuses the write, this sends the user to `check` instead.
+// If the decision refuses the write, changes the hints that recommend `scan` to recommend `check`.
+// `scan` sees only stored objects, and a refused ConfigMap is not stored.
 void replace_advice_to_scan(const Review& review, Decision& decision);
 
 }  // namespace tempo_admission::policy

@@ -35,32 +35,34 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The check of tempo.yaml uses either all entries or none.
+// Clears the tenants' entries unless all of them are known, because the check of tempo.yaml must
+// not rely on a partial list.
 void drop_entries_unless_complete(tempo::Retentions& retentions, const Setup& setup) {
   if (retentions.has_all_entries()) return;
   retentions.blocks.clear();
-  // The setup may know that Tempo's overrides file is empty. The empty list is then the truth.
+  // If the setup shows that Tempo's overrides file is empty, the empty list is complete.
   if (!setup.files_without_tenants.empty()) retentions.unknown_tenants = tempo::Setting();
 }
 
 // Returns the retentions that the rule's file gives together with its counterpart, or nullopt if
 // the budget does not suffice.
-std::optional<tempo::Retentions> retentions_with(const TempoFile& checked, Side side,
-                                                 const ConfigMapUnderRule& config_map) {
+std::optional<tempo::Retentions> compute_retentions(const TempoFile& checked_file, Side side,
+                                                    const ConfigMapUnderRule& config_map) {
   const TempoFile counterpart = config_map.files.counterpart(config_map, side);
-  tempo::ConfigSources sources{.version = checked.version->version,
+  tempo::ConfigSources sources{.version = checked_file.version->version,
                                .missing_config_reason = "tempo.yaml is not in this object"};
-  for (const TempoFile* file : {&checked, &counterpart}) {
-    // A tempo.yaml that Tempo refuses is not held to the limits, so it must not make a breach old.
-    const bool is_own_config =
+  for (const TempoFile* file : {&checked_file, &counterpart}) {
+    // A tempo.yaml that Tempo refuses was never checked against the limits, so it must not make a
+    // violation count as old.
+    const bool is_config_in_object =
         file->format == TextFormat::config && file->origin == TempoFile::Origin::object;
-    if (!is_own_config || !file->is_refused()) file->add_to(sources);
+    if (!is_config_in_object || !file->is_refused()) file->add_to(sources);
   }
-  const bool checks_config = checked.format == TextFormat::config;
+  const bool checks_config = checked_file.format == TextFormat::config;
   if (checks_config) sources.overrides_name = counterpart.key;
   const Setup& setup = config_map.review.setup;
   const auto steps = steps_of(estimate_retention_instructions(sources.overrides, setup));
-  if (!checked.readings->effort().spend(steps, retention_check_activity)) return std::nullopt;
+  if (!checked_file.readings->effort().spend(steps, retention_check_activity)) return std::nullopt;
   tempo::Retentions retentions = effective_config(std::move(sources), setup).retentions();
   if (checks_config) drop_entries_unless_complete(retentions, setup);
   return retentions;
@@ -68,28 +70,29 @@ std::optional<tempo::Retentions> retentions_with(const TempoFile& checked, Side 
 
 // Reports where one file breaks one limit. The findings have the mode (audit, warn or enforce) of
 // the limit, not of the rule. A finding is old if the stored ConfigMap has the same violation.
-class RetentionJudge {
+class RetentionLimitReporter {
  public:
-  RetentionJudge(ConfigMapUnderRule& config_map, const Limit& limit, const std::string& key,
-                 Improvements* improvements)
+  RetentionLimitReporter(ConfigMapUnderRule& config_map, const Limit& limit, const std::string& key,
+                         Improvements* improvements)
       : config_map_(config_map), limit_(limit), key_(key), improvements_(improvements) {}
 
-  // `retentions` is nullopt if they were too costly to work out. `stored` has the retentions before
-  // the write, or is null. A file that cannot be checked is itself reported.
-  void judge(const TempoFile& file, const std::optional<tempo::Retentions>& retentions,
-             const tempo::Retentions* stored, bool is_unchanged) {
+  // Checks the file against the limit, or reports why it cannot be checked. `retentions` is nullopt
+  // if the budget did not suffice to compute them. `stored` has the retentions before the write, or
+  // is null.
+  void check_file(const TempoFile& file, const std::optional<tempo::Retentions>& retentions,
+                  const tempo::Retentions* stored, bool is_unchanged) {
     Effort& budget = config_map_.readings.after.effort();
     if (!retentions || !charge_for_retention_check(limit_, *retentions, config_map_.model, budget))
       add_finding({.diagnostic = yaml::too_costly(budget, Position()), .is_old = is_unchanged});
     else if (file.text->fault)
       add_finding({.diagnostic = *file.text->fault, .is_old = is_unchanged});
     else
-      check(file, *retentions, stored, is_unchanged);
+      check_parsed_file(file, *retentions, stored, is_unchanged);
   }
 
  private:
-  void check(const TempoFile& file, const tempo::Retentions& retentions,
-             const tempo::Retentions* stored, bool is_unchanged) {
+  void check_parsed_file(const TempoFile& file, const tempo::Retentions& retentions,
+                         const tempo::Retentions* stored, bool is_unchanged) {
     const TextFormat format = config_map_.rule.format;
     if (format == TextFormat::overrides && file.tenants().hides_tenants &&
         !limit_.placeholders_allowed)
@@ -101,13 +104,13 @@ class RetentionJudge {
                    .is_old = is_unchanged});
     check_retention(limit_, format, retentions, stored, [this](RetentionFinding violation) {
       if (!is_needless_advice(violation)) add_finding(std::move(violation));
-      return true;  // charge_for_retention_check() has paid for every tenant.
+      return true;  // The budget has already been charged for every tenant.
     });
   }
 
-  // Advice warns of what an unknown other file might cause, such as "tenant 'a' inherits an unknown
-  // retention". The webhook may have fetched that file's ConfigMap, the neighbour. A later check
-  // then gives the real answer.
+  // Returns whether the finding only speculates about an unknown other file, as in "tenant 'a'
+  // inherits an unknown retention", although the webhook has fetched that file's ConfigMap. A later
+  // check of both files then gives the real answer.
   [[nodiscard]] bool is_needless_advice(const RetentionFinding& violation) const {
     const Neighbour* neighbour = config_map_.review.neighbour;
     return violation.is_advice && neighbour != nullptr && neighbour->stored.object().present();
@@ -115,7 +118,8 @@ class RetentionJudge {
 
   [[nodiscard]] bool is_improved(const RetentionFinding& violation) const {
     if (improvements_ == nullptr) return false;
-    if (violation.is_closer) return improvements_->only_improves(violation.tenant, limit_.mode);
+    if (violation.is_closer_to_limit)
+      return improvements_->only_improves(violation.tenant, limit_.mode);
     return !violation.is_old && violation.diagnostic.code == code::tenants_above_maximum.code &&
            improvements_->is_throttled_by_first_entry(violation.tenant, limit_.mode);
   }
@@ -128,7 +132,7 @@ class RetentionJudge {
     evidence.add(
         evidence_if(violation.is_old && config_map_.has_ratchet_in(limit_.mode), Evidence::old));
     evidence.add(evidence_if(violation.is_advice, Evidence::advice));
-    // A default below a minimum hits whichever tenants the overrides leave to it.
+    // Which tenants a too short default affects depends on the overrides file too.
     const bool is_short_default = config_map_.rule.format == TextFormat::config &&
                                   violation.diagnostic.code == code::tenants_below_minimum.code;
     const auto source =
@@ -156,16 +160,17 @@ class RetentionJudge {
 
 // Checks the new file `text` against each limit. `stored_text` is the file that it replaces, or
 // null.
-void note_retention_in(ConfigMapUnderRule& config_map, const ConfigMapText& text,
-                       const ConfigMapText* stored_text) {
+void check_file_retention(ConfigMapUnderRule& config_map, const ConfigMapText& text,
+                          const ConfigMapText* stored_text) {
   const TempoFile file = config_map.files.under(config_map, Side::written, &text);
-  // Tenants are checked even beside a typo, because its repair would find their breaches old.
+  // Overrides that Tempo refuses, as for a typo, are still checked. Otherwise their violations
+  // would count as old in the write that fixes the typo.
   if (file.is_refused() && (file.format == TextFormat::config || file.is_unreadable())) return;
   std::optional<tempo::Retentions> stored_retentions;
   if (stored_text != nullptr)
-    stored_retentions = retentions_with(
+    stored_retentions = compute_retentions(
         config_map.files.under(config_map, Side::stored, stored_text), Side::stored, config_map);
-  const auto retentions = retentions_with(file, Side::written, config_map);
+  const auto retentions = compute_retentions(file, Side::written, config_map);
   auto limits_of_namespace = config_map.limits_here(config_map.model.retention);
   // All tenants without an entry share one default retention, so every limit for them applies to
   // that default. Where those limits contradict each other, the default is exempted from some.
@@ -174,14 +179,15 @@ void note_retention_in(ConfigMapUnderRule& config_map, const ConfigMapText& text
   if (stored_text != nullptr && file.format == TextFormat::overrides)
     improvements.emplace(config_map, config_map.read_stored(*stored_text), file.tenants());
   for (const Limit& limit : limits)
-    RetentionJudge(config_map, limit, text.key, improvements ? &*improvements : nullptr)
-        .judge(file, retentions, stored_retentions ? &*stored_retentions : nullptr,
-               stored_text != nullptr && stored_text->is_same(text));
+    RetentionLimitReporter(config_map, limit, text.key, improvements ? &*improvements : nullptr)
+        .check_file(file, retentions, stored_retentions ? &*stored_retentions : nullptr,
+                    stored_text != nullptr && stored_text->is_same(text));
 }
 
-// The rules of a review begin with the policy's rules for files (`model.texts`). Any further rule
-// was added by the program, for a file that the policy does not select and so does not limit.
-bool is_under_rule_of_policy(const ConfigMapUnderRule& config_map) {
+// Returns false for a rule that the program added for a file which the policy does not select, and
+// so does not limit. Such rules come after the policy's own rules (`model.texts`) in
+// `review.rules`.
+bool is_rule_from_policy(const ConfigMapUnderRule& config_map) {
   const auto rule_index =
       static_cast<std::size_t>(&config_map.rule - config_map.review.rules.data());
   return rule_index < config_map.model.texts.size();
@@ -204,12 +210,12 @@ void note_retention(ConfigMapUnderRule& config_map) {
   const TextRule& rule = config_map.rule;
   const bool has_limits = !config_map.model.retention.empty();
   const bool may_set_retention = rule.format != TextFormat::declared_tenants;
-  if (!has_limits || !may_set_retention || !is_under_rule_of_policy(config_map)) return;
+  if (!has_limits || !may_set_retention || !is_rule_from_policy(config_map)) return;
   for (const std::string& key : rule.keys)
     for (const ConfigMapText& text : config_map.new_texts(key)) {
       // A file can be stored plain, gzipped or both. This picks the form that `text` replaces.
       const ConfigMapText* stored_text = read_as(text.key, config_map.stored_texts(key));
-      note_retention_in(config_map, text, stored_text);
+      check_file_retention(config_map, text, stored_text);
     }
 }
 

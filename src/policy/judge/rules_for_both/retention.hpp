@@ -17,8 +17,9 @@ void note_retention(ConfigMapUnderRule& config_map);
 
 enum class RetentionSource : bool { written_file, both_files };
 
-// Returns the evidence that the violation only comes back with an undo. It has none if a tenant may
-// have come to rely on the undone change, by an edit of the neighbour.
+// Returns evidence that the violation only returns because the write undoes the last change. The
+// result is empty if the violation depends on both files and the neighbour may have shortened a
+// retention since then, because a tenant may now rely on the undone change.
 [[nodiscard]] EvidenceSet evidence_of_undo(const ConfigMapUnderRule& config_map,
                                            const Diagnostic& violation, RetentionSource source);
 

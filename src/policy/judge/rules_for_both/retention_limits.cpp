@@ -1,6 +1,6 @@
-// Checks how long each tenant's traces are kept against one limit of the policy, and words the
-// findings. An example of a limit is {min: 365d, tenants: ["archive-*"], except: [archive-test]}.
-// A "general" limit has no list of `tenants`, and applies to every tenant.
+// Checks how long each tenant's traces are kept against one limit of the policy, and formats the
+// findings. An example of a limit is {min: 365d, tenants: ["archive-*"], except: [archive-test]}. A
+// "general" limit has no list of `tenants`, and applies to every tenant.
 //
 // Tempo takes a tenant's settings from exactly one place: the tenant's entry in the overrides file
 // (a TenantBlock), else the entry "*", else overrides.defaults in tempo.yaml. If that place sets no
@@ -36,10 +36,10 @@
 namespace tempo_admission::policy {
 namespace {
 
-// This is the name of the entry "*". In a finding, it stands for all tenants without an entry.
+// The name of the wildcard entry. In a finding, it means all tenants without an entry.
 constexpr std::string_view all_without_entry = "*";
 
-const Setting& default_retention_in(const tempo::Retentions& retentions) {
+const Setting& default_retention_of(const tempo::Retentions& retentions) {
   const TenantBlock* const no_entry = nullptr;
   return retentions.retention_for_block(no_entry);
 }
@@ -54,8 +54,9 @@ bool comes_from_config(const Setting& retention) {
   return !retention.field.empty();
 }
 
-// Retentions has one Setting for each place that sets a retention, and hands out references.
-bool are_set_in_same_place(const Setting& first, const Setting& second) {
+// Returns whether both retentions are set in the same place. Addresses can be compared because
+// `Retentions` owns one Setting for each such place, and returns references to them.
+bool is_same_setting_object(const Setting& first, const Setting& second) {
   return &first == &second;
 }
 
@@ -63,8 +64,8 @@ std::int64_t nanoseconds_of(const tempo::FieldValue& bound) {
   return std::get<std::int64_t>(bound.value);
 }
 
-// Returns words such as "for 90d", in the unit of the limit's bound.
-std::string how_long(const Setting& retention, const tempo::FieldValue& bound) {
+// Returns a phrase such as "for 90d", in the unit of the limit's bound.
+std::string format_retention_duration(const Setting& retention, const tempo::FieldValue& bound) {
   const auto* source_file = retention.layer;
   if (source_file != nullptr && source_file->is_secret) return "for a time that is set in a Secret";
   if (retention.number == infinite_retention) return "for ever";
@@ -74,7 +75,7 @@ std::string how_long(const Setting& retention, const tempo::FieldValue& bound) {
 }
 
 // Returns the clause that says where the retention is set, or "" if an entry sets it.
-std::string source_of(const Setting& retention) {
+std::string describe_retention_source(const Setting& retention) {
   if (!retention.flag.empty()) return ", by the flag -" + std::string(retention.flag);
   if (retention.number == infinite_retention) return ", because compaction is disabled";
   if (!comes_from_config(retention)) return std::string();
@@ -82,23 +83,23 @@ std::string source_of(const Setting& retention) {
          std::string(retention.field);
 }
 
-// Returns whether the retention is written, but its value is unknown, as with a ${VARIABLE}.
-bool is_from_variable(const Setting& retention) {
-  const bool is_written = retention.position.known() || !retention.flag.empty();
+// Returns whether the retention is set explicitly, but its value is unknown, as with a ${VARIABLE}.
+bool is_retention_from_variable(const Setting& retention) {
+  const bool is_explicitly_set = retention.position.known() || !retention.flag.empty();
   // `layer` is set only for a tempo.yaml that is checked separately, and reports its own variables.
   const bool is_reported_separately = retention.layer != nullptr;
-  return !retention.is_known() && is_written && !is_reported_separately;
+  return !retention.is_known() && is_explicitly_set && !is_reported_separately;
 }
 
 // Says whether a message may quote the retention.
-enum class Shown : bool { value, nothing };
+enum class RetentionVisibility : bool { visible, hidden };
 
 // Returns how the retention breaks the limit, or nullopt. `subject` starts the message, as in
 // "tenant 'a' keeps". An unknown retention is a violation only if it comes from a variable. Other
 // unknown retentions are in a file that is checked on its own, or whose absence is reported anyway.
-std::optional<Diagnostic> retention_violation(const Limit& limit, const Setting& retention,
-                                              const std::string& subject,
-                                              Shown shown = Shown::value) {
+std::optional<Diagnostic> retention_violation(
+    const Limit& limit, const Setting& retention, const std::string& subject,
+    RetentionVisibility visibility = RetentionVisibility::visible) {
   const auto make_violation = [&](const FindingInfo& info, const std::string& message_end) {
     Diagnostic violation = tenant_fault(info, subject + " traces " + message_end,
                                         std::string(retention.field), retention.position);
@@ -106,26 +107,28 @@ std::optional<Diagnostic> retention_violation(const Limit& limit, const Setting&
     violation.offending_value = std::to_string(retention.number);
     return violation;
   };
-  if (is_from_variable(retention) && !limit.placeholders_allowed)
-    return make_violation(code::tenants_placeholder,
-                          "for a time that cannot be checked against the policy" +
-                              (shown == Shown::value ? ": " + retention.missing : ""));
+  if (is_retention_from_variable(retention) && !limit.placeholders_allowed)
+    return make_violation(
+        code::tenants_placeholder,
+        "for a time that cannot be checked against the policy" +
+            (visibility == RetentionVisibility::visible ? ": " + retention.missing : ""));
   if (!retention.is_known()) return std::nullopt;
-  const auto duration_words = [&](const tempo::FieldValue& bound) {
-    return shown == Shown::value ? how_long(retention, bound) + source_of(retention)
-                                 : "as long as tempo.yaml says";
+  const auto describe_duration = [&](const tempo::FieldValue& bound) {
+    return visibility == RetentionVisibility::visible
+               ? format_retention_duration(retention, bound) + describe_retention_source(retention)
+               : "as long as tempo.yaml says";
   };
   if (limit.max && retention.number > nanoseconds_of(*limit.max))
     return make_violation(retention.number == infinite_retention ? code::tenants_unlimited
                                                                  : code::tenants_above_maximum,
-                          duration_words(*limit.max) + but_at_most(*limit.max));
+                          describe_duration(*limit.max) + but_at_most(*limit.max));
   if (limit.min && retention.number < nanoseconds_of(*limit.min))
     return make_violation(code::tenants_below_minimum,
-                          duration_words(*limit.min) + but_at_least(*limit.min));
+                          describe_duration(*limit.min) + but_at_least(*limit.min));
   return std::nullopt;
 }
 
-bool is_pattern(const std::string& glob) {
+bool has_glob_wildcard(const std::string& glob) {
   return glob.find_first_of("*?") != std::string::npos;
 }
 
@@ -141,17 +144,19 @@ bool has_min_above_max_of(const Limit& limit, const Limit& other) {
   return limit.min && other.max && nanoseconds_of(*limit.min) > nanoseconds_of(*other.max);
 }
 
-// A pattern such as "archive-*" also matches tenants without an entry, who get the default
+// Restricts each limit that conflicts with one of `other_limits` to the tenants that have an entry.
+// A pattern such as "archive-*" also matches tenants without an entry, which get the default
 // retention. But no default can be both "at least 90d" for "archive-*" and "at most 30d" for the
-// rest. In such a conflict with `others`, this narrows the pattern to the tenants with an entry.
-void narrow_conflicting_patterns(const std::vector<Limit>& others, std::vector<Limit>& limits) {
+// rest.
+void narrow_conflicting_patterns(const std::vector<Limit>& other_limits,
+                                 std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
-    // A limit never gives way to a limit in a weaker mode.
-    const auto gives_way_to = [&](const Limit& other) {
+    // A limit never yields to a limit in a weaker mode.
+    const auto must_yield_to = [&](const Limit& other) {
       return other.mode >= limit.mode &&
              (has_min_above_max_of(limit, other) || has_min_above_max_of(other, limit));
     };
-    if (!is_general_or_lists_wildcard(limit) && std::ranges::any_of(others, gives_way_to))
+    if (!is_general_or_lists_wildcard(limit) && std::ranges::any_of(other_limits, must_yield_to))
       limit.is_for_listed_tenants = true;  // "Listed" means listed in the overrides file.
   }
 }
@@ -160,19 +165,20 @@ bool has_narrowed_patterns(const Limit& limit) {
   return limit.is_for_listed_tenants;
 }
 
-// Returns whether the default retention must meet the limit. A limit with only full names, such as
-// [audit], leaves the default free, because those tenants can be given entries.
-bool binds_default(const Limit& limit) {
+// Returns whether the default retention must meet the limit. A limit that lists only exact names,
+// such as [audit], does not constrain the default, because those tenants can be given entries.
+bool limit_applies_to_default(const Limit& limit) {
   return !matches_any(limit.except, all_without_entry) && !has_narrowed_patterns(limit) &&
-         (is_general_limit(limit) || std::ranges::any_of(limit.tenants, is_pattern));
+         (is_general_limit(limit) || std::ranges::any_of(limit.tenants, has_glob_wildcard));
 }
 
-// Returns the tenants that the limit names in full, and that have no entry.
-std::vector<std::string_view> named_without_entry(const Limit& limit,
-                                                  const tempo::Retentions& retentions) {
+// Returns the tenants that the limit lists by their exact names, and that have no entry.
+std::vector<std::string_view> listed_tenants_without_entry(const Limit& limit,
+                                                           const tempo::Retentions& retentions) {
   std::vector<std::string_view> names;
   for (const std::string& name : limit.tenants)
-    if (!is_pattern(name) && !has_entry_for(name, retentions) && !matches_any(limit.except, name))
+    if (!has_glob_wildcard(name) && !has_entry_for(name, retentions) &&
+        !matches_any(limit.except, name))
       names.emplace_back(name);
   return names;
 }
@@ -182,12 +188,13 @@ bool was_violated_before(const Limit& limit, std::string_view tenant, const Sett
                          const tempo::Retentions* stored) {
   if (stored == nullptr || !stored->retention_of(tenant).is_same(retention)) return false;
   if (!has_narrowed_patterns(limit)) return true;
-  // A narrowed pattern did not match the tenant before its first entry, but a full name did.
+  // A limit that is narrowed to tenants with an entry applied before the write only if the tenant
+  // had an entry, or if the limit lists its exact name.
   return has_entry_for(tenant, *stored) || is_one_of(tenant, limit.tenants);
 }
 
-bool has_come_closer(const Limit& limit, std::string_view tenant, const Setting& retention,
-                     const tempo::Retentions* stored) {
+bool has_moved_toward_limit(const Limit& limit, std::string_view tenant, const Setting& retention,
+                            const tempo::Retentions* stored) {
   if (stored == nullptr || !retention.is_known()) return false;
   const Setting& before = stored->retention_of(tenant);
   const bool is_too_long = limit.max && retention.number > nanoseconds_of(*limit.max);
@@ -195,24 +202,23 @@ bool has_come_closer(const Limit& limit, std::string_view tenant, const Setting&
          (is_too_long ? retention.number < before.number : retention.number > before.number);
 }
 
-std::string who_keeps(std::string_view tenant, const tempo::Retentions& retentions) {
+std::string format_tenant_subject(std::string_view tenant, const tempo::Retentions& retentions) {
   if (tenant == all_without_entry) return "tenants without overrides keep";
   return "tenant " + in_quotes(tenant) +
          (has_entry_for(tenant, retentions) ? " keeps" : " has no entry, and keeps");
 }
 
-// Returns the advice for a tenant that inherits its retention. A policy is for the whole cluster,
-// so a tenant that it names may belong to another Tempo.
-std::string how_to_set(std::string_view tenant, const tempo::Retentions& retentions) {
+// Returns the hint for a tenant that inherits its retention. A policy is for the whole cluster, so
+// a tenant that it lists may belong to another Tempo installation.
+std::string hint_to_set_retention(std::string_view tenant, const tempo::Retentions& retentions) {
   std::string advice = "set " + std::string(retention_field) + " for " + in_quotes(tenant);
   if (tenant == all_without_entry || has_entry_for(tenant, retentions)) return advice;
   return advice + ", or give the limit 'namespaces' if this Tempo has no such tenant";
 }
 
-// A RetentionReporter takes a finding, and returns whether more findings are wanted. This wraps
-// `report` so that each message also says if the limit is only for some namespaces. The result
-// borrows both arguments.
-RetentionReporter with_scope_of(const Limit& limit, const RetentionReporter& report) {
+// Wraps `report` so that each message also says whether the limit is only for some namespaces. The
+// result borrows both arguments.
+RetentionReporter wrap_to_append_scope(const Limit& limit, const RetentionReporter& report) {
   return [&](RetentionFinding finding) {
     add_scope_of_bound(limit, finding.tenant, finding.diagnostic);
     return report(std::move(finding));
@@ -226,34 +232,36 @@ class RetentionCheck {
                  const tempo::Retentions* stored, const RetentionReporter& report)
       : limit_(limit),
         retentions_(retentions),
-        default_retention_(default_retention_in(retentions)),
+        default_retention_(default_retention_of(retentions)),
         stored_(stored),
-        report_(with_scope_of(limit, report)) {}
+        report_(wrap_to_append_scope(limit, report)) {}
 
-  // Checks what tempo.yaml gives to the tenants without an entry.
+  // Checks the retention that tempo.yaml gives to the tenants without an entry.
   void check_config() const {
     if (!comes_from_config(default_retention_)) return;  // The entry "*" sets their retention.
-    // Entries can satisfy a limit for "archive-*" or "audit", so check_overrides() takes it over.
+    // Tenants' entries can satisfy a limit for "archive-*" or "audit", so such a limit is left to
+    // check_overrides().
     const bool may_have_entries = !retentions_.has_all_entries() || !retentions_.blocks.empty();
     if (!is_general_limit(limit_) && may_have_entries) return;
-    if (!binds_default(limit_))
+    if (!limit_applies_to_default(limit_))
       return check_named_tenants_without_entry(default_retention_.position);
     check_default_in_config();
     if (!retentions_.has_all_entries()) warn_of_global_retention();
   }
 
   // Checks the entries, and then the tenants without an entry: by name for a limit such as [audit],
-  // or all together for a limit such as ["archive-*"]. A general limit leaves them to tempo.yaml.
+  // or all together for a limit such as ["archive-*"]. For a general limit, check_config() checks
+  // the tenants without an entry.
   void check_overrides() const {
     for (const TenantBlock& entry : retentions_.blocks) {
       const bool is_wildcard = entry.tenant == all_without_entry;
       const bool is_limited =
-          is_wildcard ? binds_default(limit_) : is_under_limit(entry.tenant, limit_);
+          is_wildcard ? limit_applies_to_default(limit_) : is_under_limit(entry.tenant, limit_);
       if (!is_limited) continue;
       if (const bool wants_more = check_entry(entry); !wants_more) return;
     }
     const TenantBlock* wildcard = retentions_.find_tenant_block(all_without_entry);
-    if (!binds_default(limit_))
+    if (!limit_applies_to_default(limit_))
       return check_named_tenants_without_entry(wildcard != nullptr ? wildcard->position
                                                                    : Position());
     // If the entry "*" exists, the loop has already checked the tenants without an entry.
@@ -268,12 +276,12 @@ class RetentionCheck {
   [[nodiscard]] const Setting& global_retention() const { return retentions_.of_process; }
 
   [[nodiscard]] bool supplies_default(const Setting& setting) const {
-    return are_set_in_same_place(setting, default_retention_);
+    return is_same_setting_object(setting, default_retention_);
   }
 
-  // Checks the tenants that the limit names in full. Their findings point at `position`.
+  // Checks the tenants that the limit lists by their exact names. The findings point at `position`.
   void check_named_tenants_without_entry(Position position) const {
-    for (const std::string_view name : named_without_entry(limit_, retentions_)) {
+    for (const std::string_view name : listed_tenants_without_entry(limit_, retentions_)) {
       const bool wants_more = check_entry({.tenant = name, .position = position});
       if (!wants_more) return;
     }
@@ -282,7 +290,7 @@ class RetentionCheck {
   // A violation is reported even if an unknown overrides file might replace the default retention
   // with its entry "*", because no other review would catch the violation.
   void check_default_in_config() const {
-    auto violation = retention_violation(limit_, default_retention_, who_keeps_default());
+    auto violation = retention_violation(limit_, default_retention_, format_default_subject());
     if (!violation) return;
     if (!retentions_.has_all_entries())
       end_hint_with(*violation,
@@ -293,8 +301,9 @@ class RetentionCheck {
              .field = default_retention_.field});
   }
 
-  // The words name no tenant, because the overrides may be in a Secret or another ConfigMap.
-  [[nodiscard]] std::string who_keeps_default() const {
+  // Returns the start of a message about the default retention. It mentions no tenant, because the
+  // overrides may be in a Secret or another ConfigMap.
+  [[nodiscard]] std::string format_default_subject() const {
     if (is_compactor_disabled()) return "all tenants keep";
     if (supplies_default(global_retention()))
       return "tenants without a retention of their own keep";
@@ -321,30 +330,30 @@ class RetentionCheck {
   // nullopt if no warning is needed, because the check of tempo.yaml is enough.
   [[nodiscard]] std::optional<Diagnostic> unknown_retention_warning(
       const Setting& retention, const std::string& subject) const {
-    // tempo.yaml has to meet the general limits. It then also meets an exception that only allows
-    // more, such as "the tenant 'audit' may keep 365d".
+    // tempo.yaml is already checked against the general limits. If it meets those, it also meets an
+    // exception that only allows more, such as "the tenant 'audit' may keep 365d".
     const bool only_allows_more = limit_.is_exception && !limit_.min;
     if (is_general_limit(limit_) || only_allows_more) return std::nullopt;
-    Diagnostic unknown =
+    Diagnostic warning =
         tenant_fault(code::tenants_required_field,
                      subject + " traces for a time that is not known: " + retention.missing,
                      /*path=*/std::string(), Position());
-    add_reason(unknown, limit_.reason);
-    unknown.severity = Severity::warning;
-    return unknown;
+    add_reason(warning, limit_.reason);
+    warning.severity = Severity::warning;
+    return warning;
   }
 
   // Checks the retention of one tenant, and returns whether more findings are wanted. For a tenant
-  // without an entry, `entry` is a stand-in with only the name and the position for the finding.
+  // without an entry, `entry` is a placeholder with only the name and the position for the finding.
   bool check_entry(const TenantBlock& entry) const {  // NOLINT(modernize-use-nodiscard)
     const Setting& retention = retentions_.retention_of(entry.tenant);
     // A disabled compactor deletes nothing, and so overrules even the entry's own retention.
     const bool is_overruled =
-        entry.retention && !are_set_in_same_place(retention, *entry.retention);
+        entry.retention && !is_same_setting_object(retention, *entry.retention);
     const bool is_inherited = !entry.retention || is_overruled;
     // If the default breaks a general limit, that is reported once, where the default is set.
     if (is_inherited && supplies_default(retention) && is_general_limit(limit_)) return true;
-    const std::string subject = who_keeps(entry.tenant, retentions_);
+    const std::string subject = format_tenant_subject(entry.tenant, retentions_);
     auto violation = retention_violation(limit_, retention, subject);
     const bool inherits_unknown = !violation && is_inherited && !retention.is_known();
     if (inherits_unknown) violation = unknown_retention_warning(retention, subject);
@@ -352,13 +361,14 @@ class RetentionCheck {
     violation->path = std::string(entry.tenant);
     if (is_inherited) {
       violation->position = entry.position;
-      end_hint_with(*violation, how_to_set(entry.tenant, retentions_));
+      end_hint_with(*violation, hint_to_set_retention(entry.tenant, retentions_));
     }
     return report_(
         {.diagnostic = *std::move(violation),
          .tenant = entry.tenant,
          .is_old = was_violated_before(limit_, entry.tenant, retention, stored_),
-         .is_closer = !is_inherited && has_come_closer(limit_, entry.tenant, retention, stored_),
+         .is_closer_to_limit =
+             !is_inherited && has_moved_toward_limit(limit_, entry.tenant, retention, stored_),
          .is_advice = inherits_unknown,
          .field = retention.field});
   }
@@ -370,10 +380,10 @@ class RetentionCheck {
   RetentionReporter report_;
 };
 
-// Checks the inherited retentions with both files at hand. RetentionCheck misses a tenant whose
-// entry was removed, and never sees a file that the webhook has fetched from another ConfigMap. The
-// caller drops the findings that both checks make. No message quotes a fetched file, because the
-// writer may have no right to read it.
+// Checks the inherited retentions when both files are available. RetentionCheck misses a tenant
+// whose entry was removed, and never sees a file that the webhook has fetched from another
+// ConfigMap. The caller drops the findings that both checks report. No message quotes a fetched
+// file, because the requesting user may have no right to read it.
 class InheritanceCheck {
  public:
   InheritanceCheck(const Limit& limit, const RetentionChange& change,
@@ -382,56 +392,59 @@ class InheritanceCheck {
         before_(change.before),
         after_(change.after),
         fetched_file_(change.fetched),
-        report_(with_scope_of(limit, report)) {}
+        report_(wrap_to_append_scope(limit, report)) {}
 
-  void run() const {
+  void check_tenants() const {
     for (const std::string_view tenant : limited_tenants()) {
       if (!comes_from_config(after_.retention_of(tenant))) continue;
-      const bool wants_more = report(tenant, violation_for(tenant));
+      const bool wants_more = report(tenant, find_violation(tenant));
       if (!wants_more) return;
     }
     if (before_ != nullptr) check_removed_entries();
   }
 
  private:
-  // Returns the tenants to which the limit applies, with "*" if it binds the default retention.
+  // Returns the tenants to which the limit applies, including "*" if it applies to the default
+  // retention.
   [[nodiscard]] std::vector<std::string_view> limited_tenants() const {
-    std::vector<std::string_view> tenants = named_without_entry(limit_, after_);
-    if (binds_default(limit_)) tenants.push_back(all_without_entry);
+    std::vector<std::string_view> tenants = listed_tenants_without_entry(limit_, after_);
+    if (limit_applies_to_default(limit_)) tenants.push_back(all_without_entry);
     for (const TenantBlock& entry : after_.blocks)
       if (entry.tenant != all_without_entry && is_under_limit(entry.tenant, limit_))
         tenants.push_back(entry.tenant);
     return tenants;
   }
 
-  // Checks what a tenant inherits once its entry is removed. Only the minimum applies, which
-  // protects its stored traces. A maximum would force users to keep the entries of former tenants.
+  // Checks the retention that a tenant inherits once its entry is removed. Only the minimum
+  // applies, which protects its stored traces. A maximum would force users to keep the entries of
+  // former tenants.
   void check_removed_entries() const {
     for (const TenantBlock& entry : before_->blocks) {
       if (entry.tenant == all_without_entry || has_entry_for(entry.tenant, after_) ||
           !is_under_limit(entry.tenant, limit_))
         continue;
-      auto violation = violation_for(entry.tenant);
+      auto violation = find_violation(entry.tenant);
       if (!violation || violation->code != code::tenants_below_minimum.code) continue;
       const bool wants_more = report(entry.tenant, std::move(violation));
       if (!wants_more) return;
     }
   }
 
-  // Suppose that a write sets the default in tempo.yaml to 90d, against a general limit of 30d.
-  // RetentionCheck reports that once. It must not be repeated for each tenant that inherits it.
+  // Returns whether RetentionCheck already reports this retention. If a write sets the default in
+  // tempo.yaml to 90d against a general limit of 30d, that is reported once, and must not be
+  // repeated for each tenant that inherits the default.
   [[nodiscard]] bool is_reported_for_config(const Setting& retention) const {
     const auto default_in_config = [](const tempo::Retentions& retentions) -> const Setting& {
       return retentions.retention_for_block(&retentions.defaults);
     };
-    if (!is_general_limit(limit_) || !are_set_in_same_place(retention, default_in_config(after_)))
+    if (!is_general_limit(limit_) || !is_same_setting_object(retention, default_in_config(after_)))
       return false;
     const bool is_set_by_this_write =
         before_ == nullptr || !default_in_config(*before_).is_same(retention);
     return is_set_by_this_write;
   }
 
-  [[nodiscard]] std::optional<Diagnostic> violation_for(std::string_view tenant) const {
+  [[nodiscard]] std::optional<Diagnostic> find_violation(std::string_view tenant) const {
     const Setting& retention = after_.retention_of(tenant);
     if (is_reported_for_config(retention)) return std::nullopt;
     const bool is_only_config_written = fetched_file_ == TextFormat::overrides;
@@ -439,35 +452,38 @@ class InheritanceCheck {
                                   : violation_in_overrides(tenant, retention);
   }
 
-  // Words the violation for a write of the overrides file, and points at the tenant's entry.
+  // Returns the violation, if any, worded for a write of the overrides file. It points at the
+  // tenant's entry.
   [[nodiscard]] std::optional<Diagnostic> violation_in_overrides(std::string_view tenant,
                                                                  const Setting& retention) const {
     const bool is_fetched = fetched_file_ == TextFormat::config && comes_from_config(retention);
-    auto violation = retention_violation(limit_, retention, who_keeps(tenant, after_),
-                                         is_fetched ? Shown::nothing : Shown::value);
+    auto violation = retention_violation(
+        limit_, retention, format_tenant_subject(tenant, after_),
+        is_fetched ? RetentionVisibility::hidden : RetentionVisibility::visible);
     if (!violation) return violation;
     const TenantBlock* entry = after_.find_tenant_block(tenant);
     const bool had_entry = before_ != nullptr && has_entry_for(tenant, *before_);
     violation->path = tenant;
     violation->position = entry != nullptr ? entry->position : Position();
-    end_hint_with(*violation, entry == nullptr && had_entry ? "keep the entry with its retention"
-                                                            : how_to_set(tenant, after_));
+    end_hint_with(*violation, entry == nullptr && had_entry
+                                  ? "keep the entry with its retention"
+                                  : hint_to_set_retention(tenant, after_));
     return violation;
   }
 
-  // Words the violation for a write of tempo.yaml. The overrides file is fetched, so the message
-  // names a tenant only if the policy does.
+  // Returns the violation, if any, worded for a write of tempo.yaml. The overrides file was
+  // fetched, so the message mentions a tenant only if the policy lists that tenant.
   [[nodiscard]] std::optional<Diagnostic> violation_in_config(std::string_view tenant,
                                                               const Setting& retention) const {
-    const bool is_named = is_one_of(tenant, limit_.tenants);
+    const bool is_listed_in_limit = is_one_of(tenant, limit_.tenants);
     auto violation =
         retention_violation(limit_, retention,
-                            is_named ? "tenant " + in_quotes(tenant) + " keeps"
-                                     : "tenants without a retention of their own keep");
+                            is_listed_in_limit ? "tenant " + in_quotes(tenant) + " keeps"
+                                               : "tenants without a retention of their own keep");
     if (!violation) return violation;
     end_hint_with(*violation, "change it here, or first set " + std::string(retention_field) +
                                   " in the overrides");
-    if (is_named)
+    if (is_listed_in_limit)
       end_hint_with(*violation, "give the limit 'namespaces' if this Tempo has no such tenant");
     return violation;
   }
@@ -488,18 +504,20 @@ class InheritanceCheck {
 
 }  // namespace
 
-// Narrows patterns, so that some default retention can meet all limits that still bind it. Patterns
-// give way first to the limits for all tenants, and then to each other.
+// Narrows limits with tenant patterns, so that some default retention can meet all limits that
+// still apply to it. Such a limit yields first to the limits for all tenants, and then to the other
+// limits with patterns.
 std::vector<Limit> resolve_default_conflicts(std::vector<Limit> limits) {
   std::vector<Limit> for_all_tenants;
   for (const Limit& limit : limits)
-    if (binds_default(limit) && is_general_or_lists_wildcard(limit))
+    if (limit_applies_to_default(limit) && is_general_or_lists_wildcard(limit))
       for_all_tenants.push_back(limit);
   narrow_conflicting_patterns(for_all_tenants, limits);
 
   std::vector<Limit> for_patterns;
   for (const Limit& limit : limits)
-    if (binds_default(limit) && !is_general_or_lists_wildcard(limit)) for_patterns.push_back(limit);
+    if (limit_applies_to_default(limit) && !is_general_or_lists_wildcard(limit))
+      for_patterns.push_back(limit);
   narrow_conflicting_patterns(for_patterns, limits);
   return limits;
 }
@@ -515,7 +533,7 @@ void check_retention(const Limit& limit, TextFormat file, const tempo::Retention
 
 void check_inherited_retention(const Limit& limit, const RetentionChange& change,
                                const RetentionReporter& report) {
-  InheritanceCheck(limit, change, report).run();
+  InheritanceCheck(limit, change, report).check_tenants();
 }
 
 // Charges the budget for the worst case of one check, in which every tenant under the limit gets a
@@ -526,23 +544,24 @@ bool charge_for_retention_check(const Limit& limit, const tempo::Retentions& ret
   constexpr std::uint64_t cost_per_limit = 30'000;
   constexpr std::uint64_t cost_per_name = 100;
   constexpr std::uint64_t cost_per_name_byte = 1;
-  constexpr std::uint64_t cost_of_wording = 2 * for_finding;  // It counts as two usual findings.
+  // A message costs as much as two usual findings.
+  constexpr std::uint64_t message_cost = 2 * for_finding;
   // An entry's name is matched with the limit's patterns once here, and once in the check.
   constexpr std::uint64_t matches_per_entry = 2;
   const GlobCost pattern_cost = cost_of_names(limit);
-  const std::uint64_t cost_per_finding = cost_of_wording + cost_of(model.suppressions);
-  const auto pay = [&](std::uint64_t cost) {
+  const std::uint64_t cost_per_finding = message_cost + cost_of(model.suppressions);
+  const auto charge = [&](std::uint64_t cost) {
     return budget.spend(steps_of(cost), retention_check_activity);
   };
 
-  // A tenant that the limit names can get a finding without having an entry.
-  if (!pay(cost_per_limit + (limit.tenants.size() * cost_per_finding))) return false;
+  // A tenant that the limit lists can get a finding without having an entry.
+  if (!charge(cost_per_limit + (limit.tenants.size() * cost_per_finding))) return false;
   for (const TenantBlock& entry : retentions.blocks) {
     const std::uint64_t cost_per_match =
         cost_per_name + pattern_cost.for_text +
         ((cost_per_name_byte + pattern_cost.for_byte) * entry.tenant.size());
-    if (!pay(matches_per_entry * cost_per_match)) return false;
-    if (is_under_limit(entry.tenant, limit) && !pay(cost_per_finding)) return false;
+    if (!charge(matches_per_entry * cost_per_match)) return false;
+    if (is_under_limit(entry.tenant, limit) && !charge(cost_per_finding)) return false;
   }
   return true;
 }

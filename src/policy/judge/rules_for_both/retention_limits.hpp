@@ -19,10 +19,10 @@ namespace tempo_admission::policy {
 // Describes how one tenant's retention breaks a limit.
 struct RetentionFinding {
   Diagnostic diagnostic;
-  std::string_view tenant = {};  // "*" stands for all tenants without an entry of their own.
-  bool is_old = false;           // The violation was already there before the write.
-  bool is_closer = false;        // The entry broke the same bound before, and by more.
-  bool is_advice = false;        // The violation is only possible, because a file is unknown.
+  std::string_view tenant = {};     // "*" means all tenants without an entry.
+  bool is_old = false;              // The violation was already there before the write.
+  bool is_closer_to_limit = false;  // The entry broke the same bound before, and by more.
+  bool is_advice = false;           // The violation is only possible, because a file is unknown.
   // This is the path of the field in tempo.yaml, or is empty if an entry sets the retention.
   std::string_view field = {};
 };
@@ -43,26 +43,26 @@ using RetentionReporter = std::function<bool(RetentionFinding)>;
 void check_retention(const Limit& limit, TextFormat file, const tempo::Retentions& retentions,
                      const tempo::Retentions* stored, const RetentionReporter& report);
 
-// Holds the retentions of one Tempo before and after a write.
+// Holds the retentions of one Tempo installation before and after a write.
 struct RetentionChange {
   const tempo::Retentions* before;  // It is null for a creation.
   const tempo::Retentions& after;
-  // This file, if any, is not part of the write, but was fetched from another ConfigMap. The writer
-  // may have no right to read it, so findings must not quote it.
+  // The file, if any, that is not part of the write, but was fetched from another ConfigMap. The
+  // requesting user may have no right to read it, so findings must not quote it.
   std::optional<TextFormat> fetched;
 };
 
-// Complements check_retention() when both files are known. It checks what each tenant really
-// inherits from tempo.yaml, and what a tenant is left with if the write removes its entry. The two
-// functions may report the same violation, so the caller must drop repeats.
+// Complements check_retention() when both files are known. It checks the retention that each tenant
+// inherits from tempo.yaml, including a tenant whose entry the write removes. The two functions may
+// report the same violation, so the caller must drop duplicates.
 void check_inherited_retention(const Limit& limit, const RetentionChange& change,
                                const RetentionReporter& report);
 
-// If the budget runs out here, these words name the activity.
+// Describes the activity in the error that is reported if the budget runs out.
 inline constexpr std::string_view retention_check_activity = "checking the retention";
 
-// Charges the budget for checking all entries against the limit with one of the functions above.
-// Returns false if the budget does not suffice.
+// Charges the budget for one call of check_retention() or check_inherited_retention() with this
+// limit. Returns false if the budget does not suffice.
 [[nodiscard]] bool charge_for_retention_check(const Limit& limit,
                                               const tempo::Retentions& retentions,
                                               const Model& model, Effort& budget);

@@ -48,42 +48,44 @@ bool is_limit_about(const Limit& limit, std::string_view path) {
   return forbids(limit, path) || is_at_or_below(path, field) || is_at_or_below(field, path);
 }
 
-// Charges the review's budget of work, which keeps a huge file from stalling the webhook. Each
-// pay_to_ function returns whether the budget suffices. The costs are rough estimates in CPU
+// Charges the review's work budget, which keeps a huge file from stalling the webhook. Each
+// `charge_for_` function returns whether the budget suffices. The costs are rough estimates in CPU
 // instructions, and steps_of() converts them to the budget's unit.
 class LimitSearchBudget {
  public:
   explicit LimitSearchBudget(Effort& effort) : effort_(effort) {}
 
-  bool pay_to_collect(const std::vector<Limit>& limits) {
-    return pay(steps_of(limits.size() * cost_per_collected_limit));
+  bool charge_for_collecting(const std::vector<Limit>& limits) {
+    return charge(steps_of(limits.size() * cost_per_collected_limit));
   }
 
-  bool pay_to_select(const std::vector<Limit>& limits, const tempo::Tenant& tenant) {
+  bool charge_for_selecting(const std::vector<Limit>& limits, const tempo::Tenant& tenant) {
     const std::span<const tempo::Tenant> only_this_tenant(&tenant, 1);
-    return pay(steps_for_limits(limits, only_this_tenant) + steps_of(base_cost));
+    return charge(steps_for_limits(limits, only_this_tenant) + steps_of(base_cost));
   }
 
-  // The policy's suppressions are searched once for each demand of a limit, such as `min` or `max`.
-  bool pay_to_search_suppressions(std::uint64_t cpu_instructions_per_search) {
-    return pay(steps_of(base_cost + (limit_demands.size() * cpu_instructions_per_search)));
+  // The policy's suppressions are searched once for each constraint of a limit, such as `min` or
+  // `max`.
+  bool charge_for_suppression_search(std::uint64_t cpu_instructions_per_search) {
+    return charge(steps_of(base_cost + (limit_demands.size() * cpu_instructions_per_search)));
   }
 
   // Each bound or allowed value of the limits may be compared with every other.
-  bool pay_to_compare_values(const std::vector<const Limit*>& limits) {
+  bool charge_for_comparing_values(const std::vector<const Limit*>& limits) {
     constexpr std::uint64_t cost_per_value_pair = 60;
     constexpr std::uint64_t bounds_per_limit = 2;  // These are `min` and `max`.
     std::uint64_t value_count = 0;
     for (const Limit* limit : limits) value_count += limit->listed_values() + bounds_per_limit;
-    return pay(steps_of(value_count * value_count * cost_per_value_pair));
+    return charge(steps_of(value_count * value_count * cost_per_value_pair));
   }
 
  private:
-  // Collecting a limit is priced like comparing one tenant, and the base like making one finding.
+  // Collecting a limit costs as much as comparing one tenant. The base cost is that of building one
+  // finding.
   static constexpr std::uint64_t cost_per_collected_limit = for_tenant;
   static constexpr std::uint64_t base_cost = for_finding;
 
-  bool pay(std::uint64_t steps) {
+  bool charge(std::uint64_t steps) {
     constexpr std::string_view activity_in_error_message = comparing;
     return effort_.spend(steps, activity_in_error_message);
   }
@@ -95,16 +97,17 @@ class LimitSearchBudget {
 
 // Returns the limits of all rules that check the current rule's file, and the limits on retention.
 //
-// A limit that only warns must not lift an enforced `maxChange`, so the limits in a weaker mode
-// are left out. A limit has a mode of its own, which the mode of its rule
-// caps, so both modes are tested.
+// Limits in a weaker mode than `mode_` are left out, because a limit that only warns must not
+// override an enforced `maxChange`. A limit's mode is capped by the mode of its rule, so both modes
+// are tested.
 std::vector<Limit> BindingLimits::collect_limits_of_file() const {
   const TextRule& current_rule = config_map_.rule;
   const auto is_key_of_current_rule = [&](const std::string& key) {
     return is_one_of(key, current_rule.keys);
   };
   std::vector<Limit> collected;
-  // limits_here() keeps the limits that hold in this namespace today, and applies their exceptions.
+  // limits_here() keeps the limits that apply in this namespace today, and applies their
+  // exceptions.
   const auto collect = [&](const std::vector<Limit>& limits) {
     std::ranges::move(config_map_.limits_here(limits), std::back_inserter(collected));
   };
@@ -117,21 +120,21 @@ std::vector<Limit> BindingLimits::collect_limits_of_file() const {
   }
   collect(config_map_.model.retention);
   std::erase_if(collected, [&](const Limit& limit) { return limit.mode < mode_; });
-  // If the budget runs out here, the caller notices at its next payment.
-  LimitSearchBudget(budget_).pay_to_collect(collected);
+  // If the budget runs out here, the caller notices when it next charges the budget.
+  LimitSearchBudget(budget_).charge_for_collecting(collected);
   return collected;
 }
 
-// Returns the limit with only the demands, such as `min` or `max`, that can refuse this tenant. The
-// policy waives a demand by suppressing its finding, or by lowering the finding's severity.
+// Returns the limit with only the constraints, such as `min` or `max`, that can refuse this tenant.
+// The policy waives a constraint by suppressing its finding, or by lowering the finding's severity.
 Limit BindingLimits::drop_waived_demands(Limit limit, std::string_view tenant,
                                          std::string_view path) const {
   const FindingCollector& collector = config_map_.findings.collector();
-  // A suppression names a retention as "retention", and any other field by its path.
+  // A suppression refers to a retention as "retention", and to any other field by its path.
   const std::string_view path_in_suppressions =
       is_in_retention_section(limit) ? retention_path : path;
-  const auto is_waived = [&](const FindingInfo& breach) {
-    return !collector.is_error_for(breach, tenant, path_in_suppressions);
+  const auto is_waived = [&](const FindingInfo& finding_info) {
+    return !collector.is_error_for(finding_info, tenant, path_in_suppressions);
   };
   for (const Demand& demand : limit_demands)
     if (demand.is_made_by(limit) && is_waived(*demand.breach)) demand.remove_from(limit);
@@ -146,23 +149,23 @@ Limit BindingLimits::drop_waived_demands(Limit limit, std::string_view tenant,
 FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path) {
   if (!limits_of_file_) limits_of_file_ = collect_limits_of_file();
   LimitSearchBudget budget(budget_);
-  if (!budget.pay_to_select(*limits_of_file_, tenant)) return FieldLimits();
+  if (!budget.charge_for_selecting(*limits_of_file_, tenant)) return FieldLimits();
   FieldLimits limits;
   for (const Limit& limit : *limits_of_file_)
     if (is_limit_about(limit, path) && is_for(limit, tenant)) limits.written.push_back(&limit);
 
-  // The result points into this list until the next call. A list keeps its elements in place.
+  // The result points into this list until the next call. std::list never moves its elements.
   std::list<Limit>& refusing_forms = refusing_form_storage_;
   refusing_forms.clear();
   const std::uint64_t cpu_instructions_per_search = config_map_.findings.collector().instructions();
   for (const Limit* limit : limits.written) {
-    if (!budget.pay_to_search_suppressions(cpu_instructions_per_search)) return FieldLimits();
+    if (!budget.charge_for_suppression_search(cpu_instructions_per_search)) return FieldLimits();
     refusing_forms.push_back(drop_waived_demands(*limit, tenant.name, path));
     limits.refusing.push_back(&refusing_forms.back());
   }
 
-  // The caller goes on to compare the limits' values, which is paid for in advance.
-  if (!budget.pay_to_compare_values(limits.written)) return FieldLimits();
+  // The caller will compare the limits' values, so the budget is charged for that in advance.
+  if (!budget.charge_for_comparing_values(limits.written)) return FieldLimits();
   return limits;
 }
 

@@ -18,8 +18,9 @@
 
 namespace tempo_admission::policy {
 
-// A limit is binding if it applies to the file that `config_map.rule` checks, and its mode is at
-// least as strict as `mode`. `config_map` and `budget` are borrowed.
+// Finds the limits that take precedence over a rule's restrictions on changes. A limit is "binding"
+// if it applies to the file that `config_map.rule` checks, and its mode is at least as strict as
+// `mode`. `config_map` and `budget` are borrowed.
 class BindingLimits {
  public:
   BindingLimits(const ConfigMapUnderRule& config_map, Mode mode, Effort& budget)
@@ -45,7 +46,7 @@ class BindingLimits {
   Effort& budget_;
   // These are collected on first use, because few writes need them.
   std::optional<std::vector<Limit>> limits_of_file_;
-  // FieldLimits has only pointers, so this list owns the refusing forms of the latest result.
+  // Owns the limits that `FieldLimits::refusing` points to in the latest result.
   std::list<Limit> refusing_form_storage_;
 };
 

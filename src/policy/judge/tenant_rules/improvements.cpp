@@ -41,15 +41,16 @@ struct EditedField {
   const tempo::Field* after;
 };
 
-// A map is left out, because its entries are fields of their own.
+// Returns the fields that the edit adds, changes or removes. A map is left out, because each of its
+// entries is a separate field.
 std::vector<EditedField> edited_fields(const TenantPair& entries) {
   const TenantFields before(*entries.before);
   const TenantFields after(*entries.after);
   std::vector<EditedField> edited;
   for (const tempo::Field& field : entries.after->fields) {
-    const tempo::Field* old = before.find(field.path);
-    if (!field.value.is_map && (old == nullptr || !is_same_value(*old, field)))
-      edited.push_back({.path = field.path, .before = old, .after = &field});
+    const tempo::Field* old_field = before.find(field.path);
+    if (!field.value.is_map && (old_field == nullptr || !is_same_value(*old_field, field)))
+      edited.push_back({.path = field.path, .before = old_field, .after = &field});
   }
   for (const tempo::Field& field : entries.before->fields)
     if (!field.value.is_map && after.find(field.path) == nullptr)
@@ -61,39 +62,42 @@ long double number_or_zero(const tempo::Field* field) {
   return field == nullptr ? 0 : number_in(field->value).value_or(0);
 }
 
-std::set<std::string> codes_of_breaches(const Limit& limit, const tempo::Tenant& entry,
-                                        Effort& budget) {
+std::set<std::string> collect_violation_codes(const Limit& limit, const tempo::Tenant& entry,
+                                              Effort& budget) {
   std::set<std::string> codes;
-  check_limits({limit}, entry, budget, [&](Diagnostic breach) {
-    codes.insert(std::move(breach.code));
+  check_limits({limit}, entry, budget, [&](Diagnostic violation) {
+    codes.insert(std::move(violation.code));
     return budget.spend(steps_of(for_finding), comparing);
   });
   return codes;
 }
 
-// Only a bound can be approached. Any other demand is either met or not.
-bool approaches_bound(const EditedField& field, const std::string& breach,
-                      const std::set<std::string>& old_breaches) {
-  const long double step = number_or_zero(field.after) - number_or_zero(field.before);
-  if (breach == code::tenants_below_minimum.code) return old_breaches.contains(breach) && step > 0;
-  if (breach != code::tenants_above_maximum.code) return false;
-  return is_one_of(code::tenants_unlimited.code, old_breaches) ||
-         (old_breaches.contains(breach) && step < 0);
+// Returns whether the value still breaks a min or max, but has moved toward it. Any other
+// constraint is either met or not, and cannot be approached.
+bool approaches_bound(const EditedField& field, const std::string& violation_code,
+                      const std::set<std::string>& old_codes) {
+  const long double delta = number_or_zero(field.after) - number_or_zero(field.before);
+  if (violation_code == code::tenants_below_minimum.code)
+    return old_codes.contains(violation_code) && delta > 0;
+  if (violation_code != code::tenants_above_maximum.code) return false;
+  return is_one_of(code::tenants_unlimited.code, old_codes) ||
+         (old_codes.contains(violation_code) && delta < 0);
 }
 
-bool ends_unlimited(const EditedField& field) {
+bool is_unlimited_after_edit(const EditedField& field) {
   const ZeroMeans zero = zero_means(field.path);
   return (zero == ZeroMeans::unlimited || zero == ZeroMeans::unlimited_if_written) &&
          number_or_zero(field.after) <= 0;
 }
 
-// For a field that ends within its limits.
-bool is_harmless_step(const EditedField& field, bool may_lift_throttle) {
+// Returns whether the change lowers a quota, blocks the tenant, or lifts a throttle that may be
+// lifted. The field's new value must be within its limits.
+bool is_harmless_change_within_limits(const EditedField& field, bool may_lift_throttle) {
   if (field.after == nullptr) return false;
-  const long double written = number_or_zero(field.after);
-  if (lowers_quota(field.path, number_or_zero(field.before), written)) return true;
+  const long double new_number = number_or_zero(field.after);
+  if (lowers_quota(field.path, number_or_zero(field.before), new_number)) return true;
   return is_one_of(field.path, {rate_path, burst_path}) &&
-         (written == 0 || (written > 0 && may_lift_throttle));
+         (new_number == 0 || (new_number > 0 && may_lift_throttle));
 }
 
 bool is_improved_field(const EditedField& field, const TenantPair& entries,
@@ -101,44 +105,49 @@ bool is_improved_field(const EditedField& field, const TenantPair& entries,
                        Effort& budget) {
   if (std::ranges::any_of(limits, [&](const Limit* limit) { return forbids(*limit, field.path); }))
     return field.after == nullptr;
-  if (ends_unlimited(field)) return false;
+  if (is_unlimited_after_edit(field)) return false;
   bool broke_a_limit = false;
   for (const Limit* limit : limits) {
-    const auto old_breaches = codes_of_breaches(*limit, *entries.before, budget);
-    broke_a_limit |= !old_breaches.empty();
-    for (const std::string& breach : codes_of_breaches(*limit, *entries.after, budget))
-      if (!approaches_bound(field, breach, old_breaches)) return false;
+    const auto old_codes = collect_violation_codes(*limit, *entries.before, budget);
+    broke_a_limit |= !old_codes.empty();
+    for (const std::string& violation_code :
+         collect_violation_codes(*limit, *entries.after, budget))
+      if (!approaches_bound(field, violation_code, old_codes)) return false;
   }
-  return broke_a_limit || is_harmless_step(field, may_lift_throttle);
+  return broke_a_limit || is_harmless_change_within_limits(field, may_lift_throttle);
 }
 
-// A value that goes from unlimited to a number above the maximum keeps its violation.
+// Returns the key by which old and new violations are matched. "Unlimited" and "above the maximum"
+// share a key, so that a change from unlimited to a too high number is not a new violation.
 std::pair<std::string, std::string> path_and_code_of(const Diagnostic& violation) {
   const bool is_unlimited = violation.code == code::tenants_unlimited.code;
   return {violation.path,
           is_unlimited ? std::string(code::tenants_above_maximum.code) : violation.code};
 }
 
-std::optional<long double> written_number(const tempo::Tenant& entry, std::string_view path) {
+std::optional<long double> literal_number_at(const tempo::Tenant& entry, std::string_view path) {
   const tempo::Field* field = entry.field(path);
   return field == nullptr || field->value.has_placeholder ? std::nullopt : number_in(field->value);
 }
 
-bool lowers_rate_or_stops(const tempo::Tenant& entry, const tempo::Setting& inherited_rate) {
-  const auto new_rate = written_number(entry, rate_path);
-  if (new_rate == 0 || written_number(entry, burst_path) == 0) return true;
+bool lowers_rate_or_blocks_tenant(const tempo::Tenant& entry,
+                                  const tempo::Setting& inherited_rate) {
+  const auto new_rate = literal_number_at(entry, rate_path);
+  if (new_rate == 0 || literal_number_at(entry, burst_path) == 0) return true;
   return new_rate && inherited_rate.is_known() &&
          lowers_quota(rate_path, static_cast<long double>(inherited_rate.number), *new_rate);
 }
 
-bool keeps_retention(const tempo::Tenant& entry, const tempo::Setting& inherited_retention) {
-  return inherited_retention.is_known() && written_number(entry, retention_field) ==
+bool keeps_inherited_retention(const tempo::Tenant& entry,
+                               const tempo::Setting& inherited_retention) {
+  return inherited_retention.is_known() && literal_number_at(entry, retention_field) ==
                                                static_cast<long double>(inherited_retention.number);
 }
 
 }  // namespace
 
-// A tenant that is too fast, or is not wanted at all, must not get more.
+// Returns whether the tenant's rate or burst may be raised. It may not if the rate is above a
+// maximum, or if the policy denies or reserves the tenant's name.
 bool Improvements::may_lift_throttle(const tempo::Tenant& entry, BindingLimits& limits) {
   const auto is_refused_as = [&](const FindingInfo& info) {
     return config_map_.findings.collector().is_error_for(info, entry.name);
@@ -148,7 +157,8 @@ bool Improvements::may_lift_throttle(const tempo::Tenant& entry, BindingLimits& 
   if (is_one_of(entry.name, names.reserved) && is_refused_as(code::tenants_name_reserved))
     return false;
   return std::ranges::none_of(limits.of(entry, rate_path).refusing, [&](const Limit* limit) {
-    return is_one_of(code::tenants_above_maximum.code, codes_of_breaches(*limit, entry, budget_));
+    return is_one_of(code::tenants_above_maximum.code,
+                     collect_violation_codes(*limit, entry, budget_));
   });
 }
 
@@ -163,8 +173,8 @@ Improvements::Edit Improvements::compare_entries(const TenantPair& entries, Mode
                          steps_for_limits(limits.rule_limits, {entries.before, 1}),
                      comparing))
     return edit;
-  check_limits(limits.rule_limits, *entries.before, budget_, [&](const Diagnostic& old) {
-    edit.old_violations.emplace(path_and_code_of(old), old.offending_value);
+  check_limits(limits.rule_limits, *entries.before, budget_, [&](const Diagnostic& old_violation) {
+    edit.old_violations.emplace(path_and_code_of(old_violation), old_violation.offending_value);
     return budget_.spend(steps_of(for_finding), comparing);
   });
   const bool may_lift = may_lift_throttle(*entries.after, limits.binding_limits);
@@ -177,7 +187,7 @@ Improvements::Edit Improvements::compare_entries(const TenantPair& entries, Mode
   return edit;
 }
 
-TenantPair Improvements::entries_of(std::string_view tenant, Mode mode) {
+TenantPair Improvements::find_entry_pair(std::string_view tenant, Mode mode) {
   const bool is_comparable =
       &before_ != &after_ && before_.is_complete && config_map_.keeps_version();
   if (!is_comparable || !config_map_.has_ratchet_in(mode) ||
@@ -190,8 +200,8 @@ TenantPair Improvements::entries_of(std::string_view tenant, Mode mode) {
           .after = after == entries_->second.end() ? nullptr : after->second};
 }
 
-const Improvements::Edit* Improvements::edit_of(std::string_view tenant, Mode mode) {
-  const TenantPair entries = entries_of(tenant, mode);
+const Improvements::Edit* Improvements::find_or_compare_edit(std::string_view tenant, Mode mode) {
+  const TenantPair entries = find_entry_pair(tenant, mode);
   if (entries.before == nullptr || entries.after == nullptr) return nullptr;
   const auto [edit, is_new] = edits_.try_emplace({entries.after->name, mode});
   if (is_new) edit->second = compare_entries(entries, mode);
@@ -211,7 +221,7 @@ Improvements::InheritedSettings Improvements::read_inherited_settings() const {
 }
 
 const tempo::Tenant* Improvements::find_new_throttling_entry(std::string_view tenant, Mode mode) {
-  const TenantPair entries = entries_of(tenant, mode);
+  const TenantPair entries = find_entry_pair(tenant, mode);
   if (entries.before != nullptr || entries.after == nullptr || entries.after->name_has_placeholder)
     return nullptr;
   if (!inherited_) {
@@ -219,13 +229,13 @@ const tempo::Tenant* Improvements::find_new_throttling_entry(std::string_view te
     if (!budget_.spend(steps_of(cost), comparing)) return nullptr;
     inherited_ = read_inherited_settings();
   }
-  return lowers_rate_or_stops(*entries.after, inherited_->rate) ? entries.after : nullptr;
+  return lowers_rate_or_blocks_tenant(*entries.after, inherited_->rate) ? entries.after : nullptr;
 }
 
 bool Improvements::is_throttled_by_first_entry(std::string_view tenant, Mode mode) {
   if (tenant == "*") return false;
   const tempo::Tenant* entry = find_new_throttling_entry(tenant, mode);
-  return entry != nullptr && inherited_ && keeps_retention(*entry, inherited_->retention);
+  return entry != nullptr && inherited_ && keeps_inherited_retention(*entry, inherited_->retention);
 }
 
 void Improvements::advise_on_wildcard_throttle(Diagnostic& violation, Mode mode) {
@@ -237,7 +247,7 @@ void Improvements::advise_on_wildcard_throttle(Diagnostic& violation, Mode mode)
 }
 
 bool Improvements::only_improves(std::string_view tenant, Mode mode) {
-  const Edit* edit = edit_of(tenant, mode);
+  const Edit* edit = find_or_compare_edit(tenant, mode);
   return edit != nullptr && edit->only_improves;
 }
 
@@ -247,13 +257,13 @@ EvidenceSet Improvements::evidence_for(const Diagnostic& violation, Mode mode) {
       violation.path == violation.tenant_name + '.' + std::string(retention_field);
   if (keeps_too_long && is_throttled_by_first_entry(violation.tenant_name, mode))
     return {Evidence::improved};
-  const Edit* edit = edit_of(violation.tenant_name, mode);
+  const Edit* edit = find_or_compare_edit(violation.tenant_name, mode);
   if (edit == nullptr) return {};
   const bool is_about_name = violation.path == violation.tenant_name;
-  const auto old = edit->old_violations.find(path_and_code_of(violation));
-  if (!is_about_name && old == edit->old_violations.end()) return {};
+  const auto old_violation = edit->old_violations.find(path_and_code_of(violation));
+  if (!is_about_name && old_violation == edit->old_violations.end()) return {};
   if (edit->only_improves) return {Evidence::improved};
-  return evidence_if(is_about_name || old->second == violation.offending_value,
+  return evidence_if(is_about_name || old_violation->second == violation.offending_value,
                      Evidence::kept_by_edit);
 }
 

@@ -1,6 +1,6 @@
-// An edit of a tenant must normally fix the tenant's old violations. But a flooding tenant has to
-// be throttled at once, so an edit that only improves the tenant passes. This header recognizes
-// one.
+// An edit of a tenant must normally fix the tenant's old violations. But a tenant that floods Tempo
+// has to be throttled at once, so an edit that only improves the tenant passes. This header
+// recognizes such edits.
 #pragma once
 
 #include <map>
@@ -24,8 +24,8 @@
 
 namespace tempo_admission::policy {
 
-// Compares two states of an overrides file on demand, and borrows its arguments. It has a budget of
-// its own, and finds no improvement once that is spent.
+// Compares the overrides file before and after a write on demand, and borrows its arguments. It has
+// a separate work budget, and finds no improvements once that budget is spent.
 class Improvements {
  public:
   Improvements(const ConfigMapUnderRule& config_map, const tempo::OverridesJudgement& before,
@@ -39,17 +39,18 @@ class Improvements {
   // breaks, or lifts a throttle. Limits in a weaker mode than `mode` do not count.
   [[nodiscard]] bool only_improves(std::string_view tenant, Mode mode);
 
-  // Returns whether the tenant gets its first entry, which keeps the retention that it inherited,
-  // and lowers its rate or stops it. The entry "*" does not count, because it would pin that
-  // retention for all present and future tenants.
+  // Returns whether the write adds an entry that lowers the tenant's inherited rate or blocks the
+  // tenant, and keeps its inherited retention. The entry "*" does not count, because it would pin
+  // that retention for all present and future tenants.
   [[nodiscard]] bool is_throttled_by_first_entry(std::string_view tenant, Mode mode);
 
-  // If a first entry "*" lowers the rate, and the violation is its value above a maximum, adds the
-  // advice to lower the default rate instead.
+  // Adds the hint to lower the default rate in tempo.yaml instead, if the violation is a value
+  // above a maximum in a new entry "*" that lowers the rate.
   void advise_on_wildcard_throttle(Diagnostic& violation, Mode mode);
 
-  // Takes a violation of a limit, or of a demand on names, in an edited tenant. Returns `improved`
-  // if it may remain, `kept_by_edit` if it is old but must be fixed now, and nothing if it is new.
+  // Classifies a violation of a limit or of a naming rule in an edited tenant. Returns
+  // `Evidence::improved` if the violation may remain, `Evidence::kept_by_edit` if it is old but
+  // must be fixed now, and an empty set if it is new.
   [[nodiscard]] EvidenceSet evidence_for(const Diagnostic& violation, Mode mode);
 
  private:
@@ -63,19 +64,22 @@ class Improvements {
     std::vector<Limit> rule_limits;
   };
 
-  // What the tenants without an entry get from the stored files.
+  // The settings that tenants without an entry inherit from the stored files.
   struct InheritedSettings {
     tempo::Setting rate;
     tempo::Setting retention;
   };
 
-  // Both are null if the ratchet does not apply.
-  TenantPair entries_of(std::string_view tenant, Mode mode);
-  // Returns the tenant's entry if it is new, and lowers the inherited rate or stops the tenant.
+  // Returns the tenant's entry before and after the write. Both are null if the ratchet does not
+  // apply.
+  TenantPair find_entry_pair(std::string_view tenant, Mode mode);
+  // Returns the tenant's entry if it is new, and lowers the inherited rate or blocks the tenant.
+  // Otherwise returns null.
   const tempo::Tenant* find_new_throttling_entry(std::string_view tenant, Mode mode);
   bool may_lift_throttle(const tempo::Tenant& entry, BindingLimits& limits);
-  // Returns null if the tenant is new, or the ratchet does not apply.
-  const Edit* edit_of(std::string_view tenant, Mode mode);
+  // Returns the cached comparison of the tenant's old and new entry. Returns null if either entry
+  // is missing, or if the ratchet does not apply.
+  const Edit* find_or_compare_edit(std::string_view tenant, Mode mode);
   Edit compare_entries(const TenantPair& entries, Mode mode);
   [[nodiscard]] InheritedSettings read_inherited_settings() const;
 

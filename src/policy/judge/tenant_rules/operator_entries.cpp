@@ -18,15 +18,17 @@
 namespace tempo_admission::policy {
 namespace {
 
-// These are the rows of `tenant` in src/helm/charts/tempo-operator.yaml that every operator writes.
+// The tenant fields that every version of the operator writes. Source: the rows of `tenant` in
+// src/helm/charts/tempo-operator.yaml.
 constexpr auto fields_of_tempo_stack = std::to_array<std::string_view>(
     {"ingestion.burst_size_bytes", "ingestion.rate_limit_bytes", "ingestion.max_traces_per_user",
      "read.max_bytes_per_tag_values_query", "read.max_search_duration",
      "compaction.block_retention"});
 
-// Returns the breach's path without the tenant's name in front.
-std::string_view path_in_entry(const Diagnostic& breach, const tempo::Tenant& tenant) {
-  return std::string_view(breach.path).substr(std::min(tenant.name.size() + 1, breach.path.size()));
+// Returns the violation's path without the tenant's name in front.
+std::string_view path_in_entry(const Diagnostic& violation, const tempo::Tenant& tenant) {
+  return std::string_view(violation.path)
+      .substr(std::min(tenant.name.size() + 1, violation.path.size()));
 }
 
 bool can_tempo_stack_set(std::string_view path) {
@@ -38,17 +40,18 @@ bool can_tempo_stack_set(std::string_view path) {
 }  // namespace
 
 bool spare_operator_entry(ConfigMapUnderRule& config_map, Mode mode, const tempo::Tenant& tenant,
-                          const Diagnostic& breach) {
+                          const Diagnostic& violation) {
   if (config_map.request.object.labels().find("app.kubernetes.io/managed-by") != "tempo-operator")
     return false;
-  const std::string_view path = path_in_entry(breach, tenant);
+  const std::string_view path = path_in_entry(violation, tenant);
   if (tenant.field(path) != nullptr || can_tempo_stack_set(path)) return false;
   const bool lacks_generator_cap =
-      breach.code == code::tenants_unlimited.code && path.starts_with("metrics_generator.");
+      violation.code == code::tenants_unlimited.code && path.starts_with("metrics_generator.");
   if (lacks_generator_cap && makes_no_metrics(tenant)) return true;
-  // Any writer can put the label on a real ConfigMap, so there it lifts no limit that matters.
+  // Any user can put the operator's label on a real ConfigMap, so the label must not exempt such an
+  // object from a limit that matters.
   if (config_map.review.holder.is == Holder::Is::object) return false;
-  Diagnostic warning = breach;
+  Diagnostic warning = violation;
   warning.tenant_name = tenant.name;
   warning.hint = "a TempoStack cannot set it; list the tenant in the limit's 'except'";
   config_map.findings.note_in_mode(mode, config_map.rule.keys.front(), std::move(warning),

@@ -1,7 +1,7 @@
-// A rule can keep each namespace to its own tenants, with an allowed name such as
-// "{{ namespace }}_*". In the namespace `shop`, an entry for the tenant `billing_eu` is then
-// foreign. A team may remove a foreign entry from its overrides file without confirming that the
-// tenant might lose traces.
+// A rule can restrict each namespace to its own tenants, with an allowed name such as "{{ namespace
+// }}_*". In the namespace `shop`, an entry for the tenant `billing_eu` is then foreign. A team may
+// remove a foreign entry from its overrides file without confirming that the tenant might lose
+// traces.
 #include "policy/judge/tenant_rules/own_tenants.hpp"
 
 #include <cstdint>
@@ -26,8 +26,8 @@ namespace {
 
 // Charges the review's budget of work for checking one tenant's name, and returns whether the
 // budget suffices. The budget counts steps, and steps_of() converts CPU instructions to steps.
-bool pay_for_name_check(const ConfigMapUnderRule& config_map, std::optional<std::string_view> owner,
-                        std::string_view tenant) {
+bool charge_for_name_check(const ConfigMapUnderRule& config_map,
+                           std::optional<std::string_view> owner, std::string_view tenant) {
   const std::uint64_t steps_to_match_name =
       steps_for_names(config_map.rule, owner, {TenantName{.name = tenant, .position = Position()}});
   constexpr std::uint64_t instructions_per_finding = for_finding;
@@ -69,7 +69,7 @@ bool is_foreign_entry(const ConfigMapUnderRule& config_map, std::string_view ten
     return false;
   const auto owner = owning_namespace(config_map.review);
   // If the budget runs out, the entry counts as the team's own, and keeps its usual protection.
-  if (!pay_for_name_check(config_map, owner, tenant)) return false;
+  if (!charge_for_name_check(config_map, owner, tenant)) return false;
   const bool is_wildcard = tenant == "*";
   const bool is_allowed = is_wildcard ? rule.names.wildcard != WildcardTenant::forbidden
                                       : matches_any(allowed_names(rule.names, owner), tenant);

@@ -1,6 +1,6 @@
-// A rule of the policy can list patterns for the names of tenants. A pattern such as
-// "{{ namespace }}_*" keeps each team to its own tenants: a ConfigMap in the namespace `shop` may
-// have an entry for the tenant `shop_eu`, while an entry for `billing_eu` is foreign.
+// A rule of the policy can list patterns for the names of tenants. A pattern such as "{{ namespace
+// }}_*" restricts each team to its own tenants: a ConfigMap in the namespace `shop` may have an
+// entry for the tenant `shop_eu`, while an entry for `billing_eu` is "foreign".
 #pragma once
 
 #include <optional>
@@ -19,9 +19,9 @@ namespace tempo_admission::policy {
 // namespace is unknown.
 void warn_of_unknown_owner(ConfigMapUnderRule& config_map);
 
-// Returns whether the tenant's entry is foreign, so that the team may remove it without confirming
-// a possible loss of traces. This is only for updates: the result is false unless the rule selects
-// the ConfigMap both before and after the write.
+// Returns whether the rule forbids this namespace to have an entry for the tenant. The team may
+// remove such an entry without confirming a possible loss of traces. This is only for updates: the
+// result is false unless the rule selects the ConfigMap both before and after the write.
 [[nodiscard]] bool is_foreign_entry(const ConfigMapUnderRule& config_map, std::string_view tenant);
 
 }  // namespace tempo_admission::policy

@@ -21,8 +21,10 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Reports the finding with `consequence` in front, unless the rule already has one with that code.
-void add_unless_known(Finding finding, std::string_view consequence, TenantFindings& findings) {
+// Reports the finding with `consequence` prefixed to its message, unless the rule already has a
+// finding with that code.
+void add_finding_if_code_is_new(Finding finding, std::string_view consequence,
+                                TenantFindings& findings) {
   const auto has_same_code = [&](const Finding& other) {
     return other.what.code == finding.what.code;
   };
@@ -45,33 +47,34 @@ void check_new_owner(ConfigMapUnderRule& config_map) {
   auto request = config_map.request;
   request.operation = kube::Operation::remove;
   request.object = kube::Object();
-  ConfigMapUnderRule deleted{.review = config_map.review,
-                             .rule = config_map.rule,
-                             .request = request,
-                             .readings = config_map.readings,
-                             .files = config_map.files};
-  deleted.was_selected = true;  // The rule selects the old object, as in the real request.
-  const auto run_usual_checks = kind_of(deleted.rule.format).check;
-  run_usual_checks(deleted);
-  std::move(deleted.findings).close_into(deleted.decision);
+  ConfigMapUnderRule simulated_deletion{.review = config_map.review,
+                                        .rule = config_map.rule,
+                                        .request = request,
+                                        .readings = config_map.readings,
+                                        .files = config_map.files};
+  simulated_deletion.was_selected =
+      true;  // The rule selects the old object, as in the real request.
+  const auto run_usual_checks = kind_of(simulated_deletion.rule.format).check;
+  run_usual_checks(simulated_deletion);
+  std::move(simulated_deletion.findings).close_into(simulated_deletion.decision);
   constexpr std::string_view consequence =
       "a new ownerReference would let Kubernetes delete this ConfigMap; ";
-  for (Finding& finding : deleted.decision.findings)
-    add_unless_known(std::move(finding), consequence, config_map.findings);
-  for (SuppressedFinding& suppressed : deleted.decision.suppressed)
-    add_unless_known(std::move(suppressed.finding), consequence, config_map.findings);
+  for (Finding& finding : simulated_deletion.decision.findings)
+    add_finding_if_code_is_new(std::move(finding), consequence, config_map.findings);
+  for (SuppressedFinding& suppressed : simulated_deletion.decision.suppressed)
+    add_finding_if_code_is_new(std::move(suppressed.finding), consequence, config_map.findings);
 }
 
 // The data of an immutable ConfigMap can never change again. So the user must be among the rule's
 // `allowedChangers`, as for a change of the tenants.
-void check_freeze(ConfigMapUnderRule& config_map) {
+void check_making_immutable(ConfigMapUnderRule& config_map) {
   // The user is checked only if the request comes from the API server. An offline check has none.
   const auto source_of_request = config_map.review.terms.asker;
   auto refusals = check_changer(config_map.rule, config_map.request, source_of_request);
   // A finding needs a data key as its location, even if it concerns the whole ConfigMap.
   const std::string& reported_key = config_map.rule.keys.front();
   for (Diagnostic& refusal : refusals)
-    add_unless_known(
+    add_finding_if_code_is_new(
         {.mode = config_map.rule.mode, .key = reported_key, .what = std::move(refusal)},
         "immutable: true blocks all later changes: ", config_map.findings);
 }
@@ -83,7 +86,7 @@ void check_owners_and_immutability(ConfigMapUnderRule& config_map) {
   if (!rule_selects_old_object) return;  // The rule has no stored tenants to protect.
   if (judges_deletion(config_map.rule) && gains_owner(config_map.request))
     check_new_owner(config_map);
-  if (becomes_immutable(config_map.request)) check_freeze(config_map);
+  if (becomes_immutable(config_map.request)) check_making_immutable(config_map);
 }
 
 }  // namespace tempo_admission::policy

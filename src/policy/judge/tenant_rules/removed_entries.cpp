@@ -45,9 +45,11 @@ tempo::Tenant defaults_as_entry(const ReadConfig& config, const std::vector<Limi
     if (field.path.starts_with(section))
       entry.fields.push_back({.path = field.path.substr(section.size()), .value = field.value});
   for (const Limit& limit : limits) {
-    // `forbidden` means that nobody may write the field. A built-in default would look written.
+    // `forbidden` means that nobody may set the field, and a built-in default would look as if it
+    // were set.
     if (limit.forbidden) continue;
-    // So would the 0 of a generator's cap, which needs no value while there are no processors.
+    // The built-in 0 of a metrics-generator cap would look like an explicit value too. Such a cap
+    // needs no value while there are no processors.
     if (is_cap_of_generator(limit.path)) continue;
     if (entry.field(limit.path) != nullptr) continue;
     if (auto field =
@@ -57,15 +59,17 @@ tempo::Tenant defaults_as_entry(const ReadConfig& config, const std::vector<Limi
   return entry;
 }
 
-// Holds the values that a tenant without an entry gets, and the words for where they come from.
-struct Inheritance {
+// Holds the values that a tenant without an entry inherits, and a phrase that describes their
+// source.
+struct InheritedEntry {
   tempo::Tenant entry;
   const char* source;
   bool is_fetched = false;
 };
 
-// Returns the neighbour's tempo.yaml, unless it shuts out the tenants without an entry.
-const ReadConfig* fetched_defaults(const ConfigMapUnderRule& config_map) {
+// Returns the neighbour's tempo.yaml. Returns null if it is unusable or belongs to another
+// installation, or if its default burst of 0 blocks all tenants without an entry.
+const ReadConfig* find_neighbour_config(const ConfigMapUnderRule& config_map) {
   const TempoFile file = config_map.files.in_neighbour(TextFormat::config);
   if (!file.is_usable() || !config_map.files.is_same_installation(*file.config())) return nullptr;
   const auto burst =
@@ -73,24 +77,25 @@ const ReadConfig* fetched_defaults(const ConfigMapUnderRule& config_map) {
   return burst.is_known() && burst.number == 0 ? nullptr : file.config();
 }
 
-// Returns the new file's entry "*", or else the defaults of tempo.yaml, or
-// else nullopt. `diff.pairs` has each entry before and after the write, with null for no entry.
-std::optional<Inheritance> inheritance_in(const ConfigMapUnderRule& config_map,
-                                          const FileDiff& diff, const std::vector<Limit>& limits) {
+// Returns the values that a removed tenant inherits: the new file's entry "*", or else the defaults
+// of tempo.yaml. Returns nullopt if neither is available.
+std::optional<InheritedEntry> find_inherited_entry(const ConfigMapUnderRule& config_map,
+                                                   const FileDiff& diff,
+                                                   const std::vector<Limit>& limits) {
   for (const auto& [before, after] : diff.pairs)
     if (after != nullptr && after->name == "*")
-      return Inheritance{.entry = *after, .source = "the entry \"*\""};
+      return InheritedEntry{.entry = *after, .source = "the entry \"*\""};
   const ReadConfig* config = config_beside(config_map);
   const bool is_fetched = config == nullptr;
-  if (is_fetched) config = fetched_defaults(config_map);
+  if (is_fetched) config = find_neighbour_config(config_map);
   if (config == nullptr) return std::nullopt;
-  return Inheritance{.entry = defaults_as_entry(*config, limits),
-                     .source = "the defaults of tempo.yaml",
-                     .is_fetched = is_fetched};
+  return InheritedEntry{.entry = defaults_as_entry(*config, limits),
+                        .source = "the defaults of tempo.yaml",
+                        .is_fetched = is_fetched};
 }
 
-// Drops the demands on how an entry is written, because the tenant no longer has an entry.
-std::vector<Limit> limits_on_values(std::vector<Limit> limits) {
+// Drops the constraints on which fields an entry sets, because the tenant no longer has an entry.
+std::vector<Limit> keep_only_value_limits(std::vector<Limit> limits) {
   // For all tenants, `required` means "every entry must set this field". For listed tenants it
   // means "these tenants need this setting", which still holds without an entry.
   for (Limit& limit : limits) {
@@ -108,13 +113,13 @@ bool is_removed_tenant(const TenantPair& pair) {
   return pair.after == nullptr && pair.before->name != "*";
 }
 
-// Rewords a breach of a limit, so that the message names the removal as its cause.
-void blame_removal(Diagnostic& breach, const std::string& tenant, const char* source) {
-  breach.message = "without its entry, tenant " + in_quotes(tenant) + " would get " + source +
-                   ", in which " + breach.message;
-  breach.hint = "keep the entry, unless the tenant sends no more spans";
-  breach.position = Position();
-  breach.tenant_name = tenant;
+// Rewords a violation of a limit, so that the message gives the removal as its cause.
+void attribute_to_removal(Diagnostic& violation, const std::string& tenant, const char* source) {
+  violation.message = "without its entry, tenant " + in_quotes(tenant) + " would get " + source +
+                      ", in which " + violation.message;
+  violation.hint = "keep the entry, unless the tenant sends no more spans";
+  violation.position = Position();
+  violation.tenant_name = tenant;
 }
 
 // A budget of work, counted in steps, keeps a huge file from stalling the webhook. These are the
@@ -124,33 +129,36 @@ constexpr std::uint64_t steps_per_removal_warning = steps_of(for_finding);
 
 // Checks what each removed tenant inherits against the limits in one mode (enforce, warn or audit).
 // The check stops when the budget runs out.
-void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& diff, Effort& budget) {
-  const std::vector<Limit> limits = limits_on_values(config_map.tenant_limits_in(mode));
+void warn_of_removals_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& diff,
+                              Effort& budget) {
+  const std::vector<Limit> limits = keep_only_value_limits(config_map.tenant_limits_in(mode));
   if (limits.empty()) return;
-  auto inherited = inheritance_in(config_map, diff, limits);
+  auto inherited = find_inherited_entry(config_map, diff, limits);
   if (!inherited) return;
-  // All removed tenants inherit the same values. So one entry stands in for them all, and takes the
-  // name of each tenant in turn.
-  tempo::Tenant& stand_in = inherited->entry;
+  // All removed tenants inherit the same values, so one entry is reused with the name of each
+  // tenant in turn.
+  tempo::Tenant& shared_entry = inherited->entry;
   const auto steps_per_removal =
-      base_steps_per_removal + steps_for_limits(limits, /*tenants=*/{&stand_in, 1});
-  const auto pay = [&](std::uint64_t steps) { return budget.spend(steps, /*doing=*/comparing); };
-  // This adds one warning, and returns whether the check may go on.
-  const LimitReport warn = [&](Diagnostic breach) {
+      base_steps_per_removal + steps_for_limits(limits, /*tenants=*/{&shared_entry, 1});
+  const auto charge = [&](std::uint64_t steps) { return budget.spend(steps, /*doing=*/comparing); };
+  // Adds one warning, and returns whether the check may continue.
+  const LimitReport warn = [&](Diagnostic violation) {
     if (inherited->is_fetched) {
-      if (!is_one_of(breach.code, {code::tenants_above_maximum.code, code::tenants_unlimited.code}))
-        return pay(steps_per_removal_warning);
-      breach.message = breach.path.substr(stand_in.name.size() + 1) + " is above its cap";
+      if (!is_one_of(violation.code,
+                     {code::tenants_above_maximum.code, code::tenants_unlimited.code}))
+        return charge(steps_per_removal_warning);
+      violation.message = violation.path.substr(shared_entry.name.size() + 1) + " is above its cap";
     }
-    blame_removal(breach, stand_in.name, inherited->source);
-    config_map.findings.note_in_mode(mode, diff.key, std::move(breach), {Evidence::advice});
-    return pay(steps_per_removal_warning);
+    attribute_to_removal(violation, shared_entry.name, inherited->source);
+    config_map.findings.note_in_mode(mode, diff.key, std::move(violation), {Evidence::advice});
+    return charge(steps_per_removal_warning);
   };
   for (const TenantPair& pair : diff.pairs) {
     if (!is_removed_tenant(pair)) continue;
-    stand_in.name = pair.before->name;
-    const bool may_go_on = pay(steps_per_removal) && check_limits(limits, stand_in, budget, warn);
-    if (!may_go_on) return config_map.findings.leave_rest(mode);
+    shared_entry.name = pair.before->name;
+    const bool can_continue =
+        charge(steps_per_removal) && check_limits(limits, shared_entry, budget, warn);
+    if (!can_continue) return config_map.findings.leave_rest(mode);
   }
 }
 
@@ -165,7 +173,7 @@ void warn_of_removed_entries(ConfigMapUnderRule& config_map, const FileDiff& dif
   // Warnings get a separate budget, so that they cannot starve the checks that may refuse a write.
   Effort budget = config_map.spare_effort();
   for (const Mode mode : {Mode::enforce, Mode::warn, Mode::audit})
-    warn_in_mode(mode, config_map, diff, budget);
+    warn_of_removals_in_mode(mode, config_map, diff, budget);
 }
 
 }  // namespace tempo_admission::policy

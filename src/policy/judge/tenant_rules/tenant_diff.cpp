@@ -1,10 +1,10 @@
 // Works out which tenants a request adds, keeps, moves and removes in the overrides files of a
 // ConfigMap, so that a rule of the policy can restrict such changes.
 //
-// A file can be there in two forms: plain under a key such as "overrides.yaml", and gzipped under
+// A file can exist in two forms: plain under a key such as "overrides.yaml", and gzipped under
 // "overrides.yaml.gz". The result for a file is a TenantDiff, with a FileDiff per changed form.
-// FileDiff::removed lists the tenants that go from that one form. TenantDiff::lost lists the
-// tenants that may be gone from both forms; the caller searches for them under other keys.
+// FileDiff::removed lists the tenants that are removed from that one form. TenantDiff::lost lists
+// the tenants that may be gone from both forms; the caller searches for them under other keys.
 //
 // Two budgets of work keep huge files from stalling the webhook. If the budget for the new files
 // runs out, the request is refused. The stored files have a separate budget, so that a costly
@@ -41,8 +41,8 @@ const ConfigMapText* read_as(const std::string& form_key, std::span<const Config
   return forms.empty() ? nullptr : &forms.front();
 }
 
-// Returns what a budget is charged for comparing this parsed file with another file. The costs are
-// measured CPU instructions, and steps_of() converts their sum to the budget's unit.
+// Returns the cost of comparing this parsed file with another file. The costs are measured CPU
+// instructions, and steps_of() converts their sum to the budget's unit.
 std::uint64_t steps_to_compare(const tempo::OverridesJudgement& file, const ChangeRules& rules) {
   // The base costs come from comparison_cost.hpp. Each restriction on changes adds to them.
   constexpr std::uint64_t base_cost_per_tenant = for_tenant;
@@ -73,17 +73,17 @@ std::uint64_t steps_to_compare(const tempo::OverridesJudgement& file, const Chan
 
 namespace {
 
-// A parsed form is "readable" if the parser could tell which tenants it has. A form with broken
-// YAML is unreadable, and so is a form that is too large to parse.
+// The parsed plain or gzipped form of an overrides file. It is "readable" if the parser could
+// determine its tenants. A form is unreadable if it has broken YAML, or is too large to parse.
 using ParsedForm = tempo::OverridesJudgement;
 
-// A ${VARIABLE} in a file can hide tenants. In a list of names, this stands for those tenants.
+// A ${VARIABLE} in a file can hide tenants. In a list of names, this string represents them.
 constexpr std::string_view hidden_tenants = "${...}";
 
 // A TenantPair is a tenant's entry before and after the request, with null where there is none.
 // This appends to `moved` each added tenant of `pairs` that has a stored entry in `elsewhere`.
-void add_moved(const std::vector<TenantPair>& pairs, const TenantsByName& elsewhere,
-               std::vector<TenantPair>& moved) {
+void append_moved_tenants(const std::vector<TenantPair>& pairs, const TenantsByName& elsewhere,
+                          std::vector<TenantPair>& moved) {
   for (const auto& [before, after] : pairs) {
     if (before) continue;
     if (const auto stored = elsewhere.find(after->name); stored != elsewhere.end())
@@ -92,44 +92,45 @@ void add_moved(const std::vector<TenantPair>& pairs, const TenantsByName& elsewh
 }
 
 // Compares the stored and the new forms of the file under one key.
-class KeyComparison {
+class TenantFileComparison {
  public:
-  KeyComparison(const ConfigMapUnderRule& config_map, const std::string& key)
+  TenantFileComparison(const ConfigMapUnderRule& config_map, const std::string& key)
       : config_map_(config_map),
         key_(key),
         new_forms_(config_map.new_texts(key)),
         stored_forms_(config_map.stored_texts(key)) {}
 
-  TenantDiff run() {
+  TenantDiff compute_diff() {
     if (new_forms_.empty()) {
       add_removal_of_all_forms();
     } else if (is_deselected()) {
       // The update keeps the file, but drops a label that the rule selects, for example. Tempo
-      // still reads the file, so edits count as usual. But the rule loses sight of every tenant, so
-      // the update also counts as the removal of the whole file.
+      // still reads the file, so edits count as usual. But the rule no longer covers any of the
+      // tenants, so the update also counts as the removal of the whole file.
       compare_forms();
       add_removal_of_all_forms();
-      diff_.leaves_by_labels = concerns_tenants();
+      diff_.leaves_by_labels = any_form_may_hold_tenants();
     } else {
       compare_forms();
-      drop_lost_that_other_form_keeps();
+      unmark_tenants_kept_in_other_form();
     }
     return std::move(diff_);
   }
 
  private:
   [[nodiscard]] bool is_deselected() const { return config_map_.is_left(); }
-  // If this is true, compare_forms() leaves out whatever the removal of the whole file records.
+  // Returns whether the removal of the whole file will be recorded after compare_forms(). If so,
+  // compare_forms() must not record the same facts again.
   [[nodiscard]] bool whole_removal_follows() const { return is_deselected(); }
 
   [[nodiscard]] Effort& budget_for_new() const { return config_map_.readings.after.effort(); }
   [[nodiscard]] Effort& budget_for_stored() const { return config_map_.readings.before.effort(); }
-  [[nodiscard]] std::uint64_t steps_for(const ParsedForm& form) const {
+  [[nodiscard]] std::uint64_t comparison_steps(const ParsedForm& form) const {
     return steps_to_compare(form, config_map_.rule.changes);
   }
 
   // Returns whether any new or stored form may hold tenants.
-  [[nodiscard]] bool concerns_tenants() const {
+  [[nodiscard]] bool any_form_may_hold_tenants() const {
     for (const auto& text : new_forms_)
       if (may_hold_tenants(config_map_.read_new(text))) return true;
     return std::ranges::any_of(stored_forms_, [&](const ConfigMapText& stored_text) {
@@ -141,18 +142,18 @@ class KeyComparison {
     for (const auto& stored_text : stored_forms_) add_removal(stored_text);
   }
 
-  // Records that the rule loses a stored form with all its tenants. If some of their names cannot
-  // be read, `are_lost_known` becomes false to say that the list `lost` is incomplete.
+  // Records the removal of a stored form with all its tenants. If some of their names cannot be
+  // read, `are_lost_known` becomes false to show that the list `lost` is incomplete.
   void add_removal(const ConfigMapText& stored_text) {
     const auto& stored = config_map_.read_stored(stored_text);
     FileDiff& file =
         diff_.files.emplace_back(FileDiff{.key = stored_text.key, .removes_all = true});
     // A changer is a user whom the rule allows to change tenants.
-    file.needs_changer = concerns_tenants();
+    file.needs_changer = any_form_may_hold_tenants();
     const bool is_too_large =
-        !stored.is_complete || !budget_for_stored().spend(steps_for(stored), comparing);
+        !stored.is_complete || !budget_for_stored().spend(comparison_steps(stored), comparing);
     if (is_too_large) {
-      file.unread = FileDiff::Unread::removed;  // The form goes without having been examined.
+      file.unread = FileDiff::Unread::removed;  // The form is removed without being examined.
       diff_.are_lost_known = false;
       return;
     }
@@ -195,13 +196,13 @@ class KeyComparison {
   }
 
   // Adds a FileDiff for a form that the request writes, and returns it to be filled in.
-  FileDiff& add_write(const ConfigMapText& text) {
+  FileDiff& add_written_form(const ConfigMapText& text) {
     FileDiff& file = diff_.files.emplace_back(FileDiff{.key = text.key});
-    file.needs_changer = !whole_removal_follows() && concerns_tenants();
+    file.needs_changer = !whole_removal_follows() && any_form_may_hold_tenants();
     return file;
   }
 
-  // Records that Tempo reads `text` in the place of `stored_text`, which is null for a new file.
+  // Records that Tempo reads `text` instead of `stored_text`, which is null for a new file.
   void add_replacement(const ConfigMapText* stored_text, const ConfigMapText& text) {
     const bool is_same_content = stored_text && stored_text->is_same(text);
     const bool is_untouched = is_same_content && stored_text->key == text.key;
@@ -209,29 +210,30 @@ class KeyComparison {
     const auto& updated = config_map_.read_new(text);
     if (is_same_content) {
       // The file is only packed or unpacked, so there is nothing to compare.
-      add_write(text);
+      add_written_form(text);
     } else if (stored_text && !whole_removal_follows() && is_unreadable_leftover(text, updated)) {
       // For example, the update deletes overrides.yaml (`stored_text`), and an old, broken
-      // overrides.yaml.gz (`text`) stays behind. That is a removal, not a write.
+      // overrides.yaml.gz (`text`) remains. That is a removal, not a write.
       add_removal(*stored_text);
     } else {
-      FileDiff& file = add_write(text);
+      FileDiff& file = add_written_form(text);
       diff_.has_new_content = true;
-      compare(stored_text ? &config_map_.read_stored(*stored_text) : nullptr, updated, file);
+      compare_parsed_forms(stored_text ? &config_map_.read_stored(*stored_text) : nullptr, updated,
+                           file);
     }
   }
 
   // Fills `file` with the differences between two forms. `stored` is null for a new file.
-  void compare(const ParsedForm* stored, const ParsedForm& updated, FileDiff& file) {
+  void compare_parsed_forms(const ParsedForm* stored, const ParsedForm& updated, FileDiff& file) {
     const bool are_both_readable = is_readable(updated) && (!stored || is_readable(*stored));
     file.lacks_changes = !are_both_readable || budget_for_new().is_spent();
     if (budget_for_new().is_spent()) return;  // The request is refused anyway.
     const bool is_too_large =
-        stored && (!stored->is_complete || !pay_for_comparison(*stored, updated));
+        stored && (!stored->is_complete || !charge_for_comparison(*stored, updated));
     if (is_too_large)
       record_too_large(*stored, updated, file);
     else if (are_both_readable)
-      pair_up(stored, updated, file);
+      pair_entries_by_tenant(stored, updated, file);
     else if (stored)
       mark_all_lost(*stored);  // Nothing shows which of the stored tenants remain.
     if (budget_for_new().is_spent()) diff_.too_costly = file.key;
@@ -248,28 +250,30 @@ class KeyComparison {
   }
 
   // Charges the budgets for the comparison, and returns whether they suffice.
-  bool pay_for_comparison(const ParsedForm& stored, const ParsedForm& updated) {
-    if (protects_tenants(config_map_.rule)) return pay_from_both_budgets(stored, updated);
-    // This rule restricts no changes, so the cost of comparing must not refuse the request. The
-    // budget for the new files is therefore spared.
-    return budget_for_stored().spend(steps_for(stored) + steps_for(updated), comparing);
+  bool charge_for_comparison(const ParsedForm& stored, const ParsedForm& updated) {
+    if (protects_tenants(config_map_.rule)) return charge_both_budgets(stored, updated);
+    // This rule does not restrict changes, so the cost of comparing must not get the request
+    // refused. The budget for the new files is therefore not charged.
+    return budget_for_stored().spend(comparison_steps(stored) + comparison_steps(updated),
+                                     comparing);
   }
 
   // A form is compared twice if the other side has two forms. The costs are divided as follows:
   // - A new form's first comparison is free here. The caller of diff_tenants() has paid for it.
   // - A stored form's first comparison is charged to the budget for the stored files.
   // - Any second comparison is charged to the budget for the new files.
-  bool pay_from_both_budgets(const ParsedForm& stored, const ParsedForm& updated) {
+  bool charge_both_budgets(const ParsedForm& stored, const ParsedForm& updated) {
     const bool repeats_stored = !compared_forms_.insert(&stored).second;
     const bool repeats_updated = !compared_forms_.insert(&updated).second;
-    const auto steps_for_repeats =
-        (repeats_stored ? steps_for(stored) : 0) + (repeats_updated ? steps_for(updated) : 0);
+    const auto steps_for_repeats = (repeats_stored ? comparison_steps(stored) : 0) +
+                                   (repeats_updated ? comparison_steps(updated) : 0);
     if (!budget_for_new().spend(steps_for_repeats, comparing)) return false;
-    return repeats_stored || budget_for_stored().spend(steps_for(stored), comparing);
+    return repeats_stored || budget_for_stored().spend(comparison_steps(stored), comparing);
   }
 
-  // Pairs the stored and the new entries by tenant, and records what changes, moves and goes.
-  void pair_up(const ParsedForm* stored, const ParsedForm& updated, FileDiff& file) {
+  // Pairs the stored and the new entries by tenant, and records which are changed, moved or
+  // removed.
+  void pair_entries_by_tenant(const ParsedForm* stored, const ParsedForm& updated, FileDiff& file) {
     static const std::vector<tempo::Tenant> no_tenants;
     file.pairs = pair_tenants(stored ? stored->tenants : no_tenants, updated.tenants);
     file.hides_tenants = updated.hides_tenants;
@@ -279,7 +283,8 @@ class KeyComparison {
   }
 
   void list_removed_tenants(const ParsedForm& stored, const ParsedForm& updated, FileDiff& file) {
-    // Hidden tenants have no names to look for. They are certainly gone only if no tenant remains.
+    // Tenants that a ${VARIABLE} hides have no names to look for. They are certainly gone only if
+    // no tenant remains.
     if (stored.hides_tenants && !updated.hides_tenants && updated.tenants.empty())
       file.removed.emplace_back(hidden_tenants);
     file.removes_all = true;
@@ -302,16 +307,17 @@ class KeyComparison {
     const bool is_comparing_first_form = &first_form == stored;
     const auto& other_form =
         is_comparing_first_form ? config_map_.read_stored(stored_forms_.back()) : first_form;
-    if (budget_for_new().spend(steps_for(other_form), comparing))
-      add_moved(file.pairs, by_name(other_form.tenants), file.moved);
+    if (budget_for_new().spend(comparison_steps(other_form), comparing))
+      append_moved_tenants(file.pairs, by_name(other_form.tenants), file.moved);
   }
 
-  // A tenant that one form loses may remain in the other.
-  void drop_lost_that_other_form_keeps() {
+  // A tenant that is removed from one form is not lost if it remains in the other form.
+  void unmark_tenants_kept_in_other_form() {
     if (new_forms_.size() < 2 || diff_.lost.empty()) return;
     for (const auto& text : new_forms_) {
-      const auto kept = by_name(config_map_.read_new(text).tenants);
-      std::erase_if(diff_.lost, [&](const std::string& name) { return kept.contains(name); });
+      const auto remaining_tenants = by_name(config_map_.read_new(text).tenants);
+      std::erase_if(diff_.lost,
+                    [&](const std::string& name) { return remaining_tenants.contains(name); });
     }
   }
 
@@ -332,10 +338,10 @@ class KeyComparison {
 // Returns the entries that are new in `file`, with the stored entries that applied until now:
 // - `moved` pairs a new entry with the tenant's stored entry in `removed_elsewhere`.
 // - `first_entries` is for tenants that had no entry at all. They ran with the stored entry "*".
-FileDiff additions_to(const FileDiff& file, const TenantsByName& removed_elsewhere) {
+FileDiff find_added_entries(const FileDiff& file, const TenantsByName& removed_elsewhere) {
   FileDiff additions{.key = file.key};
-  add_moved(file.pairs, removed_elsewhere, additions.moved);
-  // An entry that comes from the file's other form (`file.moved`) is no first entry either.
+  append_moved_tenants(file.pairs, removed_elsewhere, additions.moved);
+  // An entry that comes from the file's other form (`file.moved`) is not a first entry either.
   std::set<const tempo::Tenant*> moved;
   for (const TenantPair& pair : file.moved) moved.insert(pair.after);
   for (const TenantPair& pair : additions.moved) moved.insert(pair.after);
@@ -346,7 +352,7 @@ FileDiff additions_to(const FileDiff& file, const TenantsByName& removed_elsewhe
   return additions;
 }
 
-TenantsByName entries_removed_in(const std::vector<TenantDiff>& diffs) {
+TenantsByName collect_removed_entries(const std::vector<TenantDiff>& diffs) {
   TenantsByName removed;
   for (const auto& diff : diffs)
     for (const auto& file : diff.files)
@@ -358,16 +364,17 @@ TenantsByName entries_removed_in(const std::vector<TenantDiff>& diffs) {
 }  // namespace
 
 TenantDiff diff_tenants(const ConfigMapUnderRule& config_map, const std::string& key) {
-  return KeyComparison(config_map, key).run();
+  return TenantFileComparison(config_map, key).compute_diff();
 }
 
 // Returns the new entries of each file. `diffs` has one element for each of the rule's keys.
 std::vector<FileDiff> added_tenants(const std::vector<TenantDiff>& diffs) {
   const bool can_move_between_keys = diffs.size() > 1;
-  const TenantsByName removed = can_move_between_keys ? entries_removed_in(diffs) : TenantsByName();
+  const TenantsByName removed =
+      can_move_between_keys ? collect_removed_entries(diffs) : TenantsByName();
   std::vector<FileDiff> added;
   for (const auto& diff : diffs)
-    for (const auto& file : diff.files) added.push_back(additions_to(file, removed));
+    for (const auto& file : diff.files) added.push_back(find_added_entries(file, removed));
   std::ranges::stable_sort(added, {}, &FileDiff::key);
   return added;
 }

@@ -23,13 +23,13 @@ struct TenantDiff {
   // Each changed form, plain or gzipped, gets a FileDiff with its stored and its new entries.
   std::vector<FileDiff> files;
   bool has_new_content = false;  // Merely packing or unpacking a file gives no new content.
-  // This names the form that was too costly to compare, such as "overrides.yaml.gz", or is empty.
+  // The key of the form that was too costly to compare, such as "overrides.yaml.gz", or empty.
   std::string too_costly;
   // These tenants were stored, and the rule no longer finds them in either form.
   std::vector<std::string> lost;
-  // This says whether `lost` is complete. It is false if some stored tenants could not be read.
+  // True if `lost` is complete. It is false if some stored tenants could not be read.
   bool are_lost_known = true;
-  // The file stays, but its tenants escape the rule, as when an update removes a selected label.
+  // The file remains, but the rule no longer selects it, as when an update removes a label.
   bool leaves_by_labels = false;
 };
 
