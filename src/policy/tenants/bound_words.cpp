@@ -43,9 +43,9 @@ std::string in_unit_of(const tempo::FieldValue& bound, long double number,
                        const std::string& text) {
   // The bound "5MB" has the unit_count 5, the unit "MB" and the bound_number 5000000.
   double unit_count = 0;
-  const std::string_view written = bound.text;
-  const std::string_view unit(std::from_chars(written.begin(), written.end(), unit_count).ptr,
-                              written.end());
+  const std::string_view bound_text = bound.text;
+  const std::string_view unit(std::from_chars(bound_text.begin(), bound_text.end(), unit_count).ptr,
+                              bound_text.end());
   const long double bound_number = number_in(bound).value_or(0);
   if (unit_count <= 0 || bound_number <= 0 || unit.empty() || !std::ranges::all_of(unit, is_letter))
     return text;
@@ -76,10 +76,10 @@ std::string but_at_least(const tempo::FieldValue& min) {
   return ", but the policy requires at least " + min.text;
 }
 
-std::string bound_to_write(const Limit& limit, const Diagnostic& fault) {
-  const bool is_too_low = fault.code == code::tenants_below_minimum.code;
+std::string bound_to_write(const Limit& limit, const Diagnostic& diagnostic) {
+  const bool is_too_low = diagnostic.code == code::tenants_below_minimum.code;
   const auto& bound = is_too_low ? limit.min : limit.max;
-  if (!is_about_bound(fault) || !bound || format_for_overrides_file(*bound) == bound->text)
+  if (!is_about_bound(diagnostic) || !bound || format_for_overrides_file(*bound) == bound->text)
     return {};
   return "write " + format_for_overrides_file(*bound) + (is_too_low ? " or more" : " or less");
 }
@@ -94,18 +94,18 @@ std::string format_for_overrides_file(const tempo::FieldValue& value) {
 // Extends the message about a broken bound, to explain why the same value may pass elsewhere or has
 // passed before. The limit may be only for some namespaces, or the tenant may have had a temporary
 // exception from the limit.
-void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& fault) {
-  if (!is_about_bound(fault)) return;
-  if (!limit.namespaces.empty()) fault.message += " in this namespace";
+void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& diagnostic) {
+  if (!is_about_bound(diagnostic)) return;
+  if (!limit.namespaces.empty()) diagnostic.message += " in this namespace";
   std::optional<std::chrono::sys_days> last_day;
   for (const EndedException& ended : limit.ended_exceptions)
     if (ended.tenants.empty() || matches_any(ended.tenants, tenant))
       last_day = std::max(last_day.value_or(ended.last_day), ended.last_day);
-  if (last_day) fault.message += "; its exception ended on " + text_of_day(*last_day);
+  if (last_day) diagnostic.message += "; its exception ended on " + text_of_day(*last_day);
 }
 
-// Describes what the limit demands, without quoting the user's file. For the subject "the
-// retention", the demand may read "the retention must be at least 10d".
+// Describes what the limit requires, without quoting the user's file. For the subject "the
+// retention", the result may read "the retention must be at least 10d".
 BrokenLimit broken_limit(const Limit& limit, std::string_view subject, std::string_view field) {
   std::vector<std::string> demands;
   if (limit.min) demands.push_back("at least " + limit.min->text);

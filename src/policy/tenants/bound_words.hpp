@@ -23,10 +23,10 @@ namespace tempo_admission::policy {
 // file. Sizes have no unit there, so "5MB" becomes "5000000".
 [[nodiscard]] std::string format_for_overrides_file(const tempo::FieldValue& value);
 
-// Extends the message of `fault`, if that finding is about a bound. Appends "in this namespace" if
+// Extends the message of `diagnostic`, if it is about a min or max. Appends "in this namespace" if
 // the limit is only for some namespaces. If the tenant had a temporary exception from the limit,
 // also appends the day on which the exception ended.
-void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& fault);
+void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& diagnostic);
 
 // Describes a broken limit without quoting the user's file. The result has three parts:
 //  - `field`, the path in tempo.yaml of the setting that breaks the limit;
@@ -36,13 +36,15 @@ void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic&
 [[nodiscard]] BrokenLimit broken_limit(const Limit& limit, std::string_view subject,
                                        std::string_view field);
 
-// These end a message that has named the value. A team must not take the bound for Tempo's own.
+// Return the end of a message, such as ", but the policy allows at most 5MB". The wording mentions
+// the policy, so that a reader does not mistake the bound for one of Tempo's limits.
 [[nodiscard]] std::string but_at_most(const tempo::FieldValue& max);
 [[nodiscard]] std::string but_at_least(const tempo::FieldValue& min);
 
-// Tempo refuses a size such as "50MB", which a reader would copy from the message. Returns a hint
-// with the plain number for such a bound, and "" for any other fault.
-[[nodiscard]] std::string bound_to_write(const Limit& limit, const Diagnostic& fault);
+// Returns a hint such as "write 50000000 or less" if the broken bound is a size such as "50MB". A
+// reader would otherwise copy "50MB" from the message, which Tempo refuses. Returns "" for any
+// other diagnostic.
+[[nodiscard]] std::string bound_to_write(const Limit& limit, const Diagnostic& diagnostic);
 
 // Returns the values as the policy spells them.
 [[nodiscard]] std::vector<std::string> value_spellings(

@@ -12,7 +12,7 @@
 namespace tempo_admission::policy {
 
 // Returns whether the finding says that a value breaks a min or a max.
-[[nodiscard]] bool is_about_bound(const Diagnostic& fault);
+[[nodiscard]] bool is_about_bound(const Diagnostic& diagnostic);
 
 // A finding, and the limit whose bound the value breaks.
 struct BrokenBound {
@@ -20,8 +20,8 @@ struct BrokenBound {
   Diagnostic fault;
 };
 
-// Collects the findings of one tenant. It borrows the limits and the effort, which is the budget of
-// work for a request.
+// Collects one tenant's violations of a min or max, and keeps the strictest for each field. It
+// borrows the limits and `effort`, which is the request's work budget.
 class BrokenBounds {
  public:
   explicit BrokenBounds(Effort& effort) : effort_(effort) {}
@@ -29,9 +29,9 @@ class BrokenBounds {
   // Adds a finding, for which is_about_bound() must be true. If an earlier finding has the same
   // field and the same code, only the finding with the stricter bound is kept.
   //
-  // Building a finding costs work. This function charges the effort for a dropped finding, and the
-  // caller charges for the kept findings.
-  void add(const Limit& limit, Diagnostic fault);
+  // Building a finding is charged to the budget. This function charges for a dropped finding, and
+  // the caller charges for the findings that are kept.
+  void add(const Limit& limit, Diagnostic diagnostic);
 
   // Returns one finding for each field and code. Among equal bounds, the first that was added wins.
   [[nodiscard]] const std::vector<BrokenBound>& strictest() const { return strictest_; }

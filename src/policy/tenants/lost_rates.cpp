@@ -23,17 +23,17 @@ namespace {
 
 constexpr std::array rate_fields = {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes"};
 
-// Returns whether the tenant's entry certainly lacks one of the two fields. may_be_set() is true if
-// a reference such as ${LIMITS} could still supply the field. A null entry is a different fault:
+// Returns whether the tenant's entry certainly lacks the rate or the burst. may_be_set() is true if
+// a reference such as ${LIMITS} could still supply the field. A null entry is a different error:
 // Tempo crashes on it.
-bool omits_a_rate(const tempo::Tenant& tenant) {
+bool omits_rate_or_burst(const tempo::Tenant& tenant) {
   return !tenant.is_null && std::ranges::any_of(rate_fields, [&](std::string_view path) {
     return tenant.field(path) == nullptr && !may_be_set(tenant, path);
   });
 }
 
-// Returns whether the entry sets one of the two fields to 0, which blocks the tenant on purpose.
-bool has_written_zero(const tempo::Tenant& tenant) {
+// Returns whether the entry sets the rate or the burst to 0, which blocks the tenant on purpose.
+bool has_zero_rate_or_burst(const tempo::Tenant& tenant) {
   return std::ranges::any_of(rate_fields, [&](std::string_view path) {
     const tempo::Field* field = tenant.field(path);
     const auto* number = field ? std::get_if<std::int64_t>(&field->value.value) : nullptr;
@@ -46,8 +46,9 @@ bool is_wholly_loaded(const tempo::OverridesJudgement& file) {
   return file.tempo_accepts != false && file.is_complete;
 }
 
-// A stored file with a typo still shows which of its tenants had a rate.
-bool shows_old_rates(const tempo::OverridesJudgement& stored) {
+// Returns whether the stored file shows which tenants had a rate. It can do so even if Tempo
+// rejects it, as for a typo.
+bool are_old_rates_known(const tempo::OverridesJudgement& stored) {
   return is_wholly_loaded(stored) || (stored.is_complete && !stored.tenants.empty());
 }
 
@@ -59,20 +60,22 @@ std::set<const tempo::Tenant*> tenants_that_lose_their_rate(
     const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after) {
   std::set<const tempo::Tenant*> losing_tenants;
   const bool is_same_file = &before == &after;
-  if (is_same_file || !shows_old_rates(before) || !is_wholly_loaded(after)) return losing_tenants;
+  if (is_same_file || !are_old_rates_known(before) || !is_wholly_loaded(after))
+    return losing_tenants;
   for (const tempo::Tenant& tenant : after.tenants)
-    if (omits_a_rate(tenant) && !has_written_zero(tenant)) losing_tenants.insert(&tenant);
+    if (omits_rate_or_burst(tenant) && !has_zero_rate_or_burst(tenant))
+      losing_tenants.insert(&tenant);
   if (losing_tenants.empty()) return losing_tenants;
   std::set<std::string_view> already_without_rate;
   for (const tempo::Tenant& tenant : before.tenants)
-    if (omits_a_rate(tenant) || has_written_zero(tenant)) already_without_rate.insert(tenant.name);
+    if (omits_rate_or_burst(tenant) || has_zero_rate_or_burst(tenant))
+      already_without_rate.insert(tenant.name);
   std::erase_if(losing_tenants, [&](const tempo::Tenant* tenant) {
     return already_without_rate.contains(tenant->name);
   });
   return losing_tenants;
 }
 
-// Returns the error for a tenant that loses its rate.
 Diagnostic lost_rate(const tempo::Tenant& tenant) {
   const FindingInfo& info = code::overrides_no_rate_limit;
   Diagnostic finding = diagnostic(

@@ -18,7 +18,8 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::set<const tempo::Tenant*> tenants_that_lose_their_rate(
     const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after);
 
-// Returns the error for such a tenant. Its message and its hint quote nothing from the file.
+// Returns the error for a tenant that loses its rate. Its message and its hint quote nothing from
+// the file.
 [[nodiscard]] Diagnostic lost_rate(const tempo::Tenant& tenant);
 
 }  // namespace tempo_admission::policy

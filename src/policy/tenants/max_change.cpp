@@ -1,5 +1,5 @@
-// Checks `maxChange`, the percentage by which one write may change a tenant's field, and words the
-// hint for a larger change. With 50%, a write from 100 to 400 is told to go to 150 first.
+// Checks `maxChange`, the percentage by which one write may change a tenant's field, and formats
+// the hint for a larger change. With 50%, the hint for a write from 100 to 400 suggests 150 first.
 //
 // The policy may also put limits on the field, such as a min, a max or a list of allowed values.
 // Where small steps cannot lead to a value within the limits, a larger change passes.
@@ -47,7 +47,7 @@ bool has_placeholder_at(std::string_view path, const TenantFields& fields) {
   return !fields.placeholders_of(path).empty();
 }
 
-bool meets_all(const LimitsOnField& limits, long double amount) {
+bool meets_all_limits(const LimitsOnField& limits, long double amount) {
   return std::ranges::all_of(limits, [amount](const Limit* limit) {
     return (!limit->min || amount >= number_in(*limit->min)) &&
            (!limit->max || amount <= number_in(*limit->max)) &&
@@ -65,7 +65,7 @@ const tempo::FieldValue* nearest_within_limits(const LimitsOnField& limits, long
   const auto consider = [&](const tempo::FieldValue& value) {
     const auto number = number_in(value);
     if (!number || (nearest != nullptr && std::abs(*number - amount) >= least_distance) ||
-        !meets_all(limits, *number))
+        !meets_all_limits(limits, *number))
       return;
     nearest = &value;
     least_distance = std::abs(*number - amount);
@@ -82,40 +82,42 @@ bool has_any_max(const LimitsOnField& limits) {
   return std::ranges::any_of(limits, [](const Limit* limit) { return limit->max.has_value(); });
 }
 
-// Every change from 0 exceeds the percentage, so a max has to bound the new value instead. This
-// returns the limits in which to look for that max.
-const LimitsOnField& limits_for_leaving_zero(const FieldLimits& field_limits) {
+// Returns the limits whose max bounds a value that rises from 0. Every change from 0 exceeds the
+// percentage, so a max has to bound the new value instead.
+const LimitsOnField& limits_for_raising_from_zero(const FieldLimits& field_limits) {
   // `refusing` has only the bounds that can refuse a write.
   if (has_any_max(field_limits.refusing)) return field_limits.refusing;
-  // `written` also has a max that only warns or is suppressed. Such a max still lets a tenant
-  // leave 0.
+  // `written` also includes a max that only warns or is suppressed. Such a max still lets the value
+  // rise from 0.
   return field_limits.written;
 }
 
-// A max is required, or a writer could reach any value by going to 0 first.
-bool may_leave_zero_for(long double new_amount, const FieldLimits& field_limits) {
-  const LimitsOnField& limits = limits_for_leaving_zero(field_limits);
-  return has_any_max(limits) && meets_all(limits, new_amount);
+// Returns whether a value may rise from 0 to `new_amount`. The field must have a max, or else a
+// user could reach any value by going to 0 first.
+bool may_raise_from_zero(long double new_amount, const FieldLimits& field_limits) {
+  const LimitsOnField& limits = limits_for_raising_from_zero(field_limits);
+  return has_any_max(limits) && meets_all_limits(limits, new_amount);
 }
 
-constexpr const char* ask_for_suppression =
+constexpr const char* suppression_advice =
     "have tenants/change-too-large suppressed for this tenant in the policy";
 
-// Returns the hint for a change that may_leave_zero_for() has refused.
-std::string hint_for_leaving_zero(const FieldLimits& field_limits) {
-  if (has_any_max(limits_for_leaving_zero(field_limits)))
+// Returns the hint for a change that may_raise_from_zero() has refused.
+std::string hint_for_raising_from_zero(const FieldLimits& field_limits) {
+  if (has_any_max(limits_for_raising_from_zero(field_limits)))
     return "choose a value within the tenant's limits";
   return std::string(
              "a value can rise from 0 only under a limit with max, and the policy has none; ") +
-         ask_for_suppression;
+         suppression_advice;
 }
 
-// Returns a hint that names, if possible, the furthest whole value that one write can reach on the
-// way from the stored value to the `goal`. A step of a duration is rounded down to whole seconds.
+// Returns a hint that suggests, if possible, the furthest whole value that one write can reach on
+// the way from the stored value to the `goal`. A step of a duration is rounded down to whole
+// seconds.
 std::string hint_for_smaller_steps(const MaximumChange& max_change, const tempo::FieldValue& stored,
                                    long double goal, const LimitsOnField& limits) {
   const long double start = number_in(stored).value_or(0);
-  if (!meets_all(limits, goal)) return "choose a value within the tenant's limits";
+  if (!meets_all_limits(limits, goal)) return "choose a value within the tenant's limits";
   if (std::holds_alternative<double>(stored.value) || start < 0 || goal < 0)
     return "change it in several steps";
   const bool is_duration = stored.unit == tempo::FieldValue::Unit::duration;
@@ -123,8 +125,8 @@ std::string hint_for_smaller_steps(const MaximumChange& max_change, const tempo:
   const long double step =
       std::floor(start * static_cast<long double>(max_change.percent) / 100 / unit) * unit;
   const long double next_amount = goal > start ? start + step : start - step;
-  if (step == 0 || !meets_all(limits, next_amount))
-    return std::string("keep the value, or ") + ask_for_suppression;
+  if (step == 0 || !meets_all_limits(limits, next_amount))
+    return std::string("keep the value, or ") + suppression_advice;
   const auto whole_amount = static_cast<std::uint64_t>(next_amount);
   return "change it in several steps, first to " +
          (is_duration ? format_in_largest_unit(whole_amount, display_duration_units)
@@ -137,7 +139,7 @@ std::string hint_for_refused_change(const MaximumChange& max_change,
                                     std::optional<long double> new_amount,
                                     const FieldLimits& field_limits) {
   if (!new_amount) return "set it to " + format_for_overrides_file(stored) + ", or near that";
-  if (number_in(stored).value_or(0) == 0) return hint_for_leaving_zero(field_limits);
+  if (number_in(stored).value_or(0) == 0) return hint_for_raising_from_zero(field_limits);
   return hint_for_smaller_steps(max_change, stored, *new_amount, field_limits.refusing);
 }
 
@@ -160,8 +162,8 @@ bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& bef
                             allowed_change_times_100);
 }
 
-// Decides on a change that exceeds the percentage. In three cases the change passes all the same,
-// and the result is nullopt. Otherwise the result is a hint on what to write instead.
+// Handles a change that exceeds the percentage. In three cases the change is allowed anyway, and
+// the result is nullopt. Otherwise the result is a hint on what to write instead.
 std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
                                             const TenantFields& before, const TenantFields& after,
                                             const FieldLimits& field_limits) {
@@ -181,12 +183,12 @@ std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
   const auto new_amount = is_literal ? amount_at(max_change.path, after) : std::nullopt;
 
   // Case 2: the value goes from 0 to an amount within the limits.
-  if (old_amount == 0 && new_amount && may_leave_zero_for(*new_amount, field_limits))
+  if (old_amount == 0 && new_amount && may_raise_from_zero(*new_amount, field_limits))
     return std::nullopt;
 
   // Case 3: the stored value already breaks a limit, and jumps to the nearest value that meets all
   // limits. The distance does not matter, because a smaller step would still break the limit.
-  if (!meets_all(limits, old_amount)) {
+  if (!meets_all_limits(limits, old_amount)) {
     if (const tempo::FieldValue* nearest = nearest_within_limits(limits, old_amount)) {
       if (new_amount == number_in(*nearest)) return std::nullopt;
       return "set it to " + format_for_overrides_file(*nearest) +

@@ -19,8 +19,8 @@ namespace tempo_admission::policy {
 struct FieldLimits {
   // These are the limits as the policy states them.
   std::vector<const Limit*> written;
-  // These are the same limits, reduced to what can refuse a write. For example, a max is left out
-  // if exceeding it only causes a warning.
+  // The same limits, reduced to the constraints that can refuse a write. For example, a max is left
+  // out if exceeding it only causes a warning.
   std::vector<const Limit*> refusing;
 };
 

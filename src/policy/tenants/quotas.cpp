@@ -21,11 +21,11 @@ bool lowers_default_quota(std::string_view path, const tempo::EffectiveConfig& b
                           const tempo::EffectiveConfig& after) {
   constexpr std::string_view section = "overrides.defaults.";
   if (!path.starts_with(section)) return false;
-  const tempo::Setting stored = before.value(path);
-  const tempo::Setting written = after.value(path);
-  return stored.is_known() && written.is_known() &&
-         lowers_quota(path.substr(section.size()), static_cast<long double>(stored.number),
-                      static_cast<long double>(written.number));
+  const tempo::Setting old_setting = before.value(path);
+  const tempo::Setting new_setting = after.value(path);
+  return old_setting.is_known() && new_setting.is_known() &&
+         lowers_quota(path.substr(section.size()), static_cast<long double>(old_setting.number),
+                      static_cast<long double>(new_setting.number));
 }
 
 }  // namespace tempo_admission::policy

@@ -11,11 +11,13 @@ namespace tempo_admission::policy {
 inline constexpr std::string_view rate_path = "ingestion.rate_limit_bytes";
 inline constexpr std::string_view burst_path = "ingestion.burst_size_bytes";
 
-// Returns false for any other field. An omitted value is 0. Where 0 means no limit, it is the
-// highest value, and so is a negative one.
+// Returns whether the field at `path` is a quota, and `after` is stricter than `before`. Pass 0 for
+// an omitted value. For a field in which 0 means "no limit", 0 and negative values count as the
+// highest value.
 [[nodiscard]] bool lowers_quota(std::string_view path, long double before, long double after);
 
-// The same for a field of tempo.yaml, which is a quota only below overrides.defaults.
+// Like lowers_quota(), but for a field of tempo.yaml, which is a quota only if it is below
+// overrides.defaults.
 [[nodiscard]] bool lowers_default_quota(std::string_view path, const tempo::EffectiveConfig& before,
                                         const tempo::EffectiveConfig& after);
 

@@ -1,7 +1,7 @@
 // A "declaration" lists tenants, access policies and tokens. A "revocation" is an update of it that
 // only takes access away, for example by setting a leaked token to inactive. An old mistake in the
-// declaration should not block such an update. This file recognises a revocation, and tells which
-// of its findings are "inherited", which means that the stored declaration already had them.
+// declaration should not block such an update. This file recognises a revocation, and determines
+// which of its findings are "inherited", which means that the stored declaration already had them.
 #include "policy/tenants/revocation.hpp"
 
 #include <algorithm>
@@ -34,14 +34,14 @@ using Objects = tempo::DeclaredObjects;
 // to the "effort", the budget of work for a request.
 constexpr std::uint64_t instructions_per_compared_node = 2000;
 
-// A time that is empty or invalid counts as "never".
+// Returns whether `time` is no later than `other`. A time that is empty or invalid means "never".
 bool ends_no_later(const std::string& time, const std::string& other) {
   constexpr auto never = std::chrono::sys_seconds::max();
   return parse_rfc3339(time).value_or(never) <= parse_rfc3339(other).value_or(never);
 }
 
-// Each is_within() returns whether its first argument grants nothing beyond `other`.
-bool is_within(const Objects::Tenant& tenant, const Objects::Tenant& other) {
+// Each overload returns whether its first argument grants no access beyond `other`.
+bool grants_no_more_than(const Objects::Tenant& tenant, const Objects::Tenant& other) {
   return tenant.cluster == other.cluster && tenant.secret_namespace == other.secret_namespace;
 }
 
@@ -53,53 +53,53 @@ auto realms_of(const Objects::AccessPolicy& policy) {
   return realms;
 }
 
-bool is_within(const Objects::AccessPolicy& policy, const Objects::AccessPolicy& other) {
+bool grants_no_more_than(const Objects::AccessPolicy& policy, const Objects::AccessPolicy& other) {
   return std::ranges::includes(other.scopes, policy.scopes) &&
          std::ranges::includes(realms_of(other), realms_of(policy));
 }
 
-bool is_within(const Objects::Token& token, const Objects::Token& other) {
+bool grants_no_more_than(const Objects::Token& token, const Objects::Token& other) {
   return token.access_policy == other.access_policy &&
          token.secret_namespace == other.secret_namespace && token.generation == other.generation &&
          ends_no_later(token.expiration, other.expiration) &&
          ends_no_later(token.old_value_until, other.old_value_until);
 }
 
-// Returns whether each object is in `others` too, and grants no more than it does there. An active
-// object must be active there as well.
+// Returns whether each object is in `other_objects` too, and grants no more than it does there. An
+// active object must be active there as well.
 template <class Object>
-bool are_within(const std::map<std::string, Object>& objects,
-                const std::map<std::string, Object>& others) {
+bool each_grants_no_more(const std::map<std::string, Object>& objects,
+                         const std::map<std::string, Object>& other_objects) {
   return std::ranges::all_of(objects, [&](const auto& name_and_object) {
-    const auto other = others.find(name_and_object.first);
-    return other != others.end() &&
+    const auto other = other_objects.find(name_and_object.first);
+    return other != other_objects.end() &&
            (other->second.is_active || !name_and_object.second.is_active) &&
-           is_within(name_and_object.second, other->second);
+           grants_no_more_than(name_and_object.second, other->second);
   });
 }
 
-bool grants_no_more(const Objects& objects, const Objects& others) {
-  return are_within(objects.tenants, others.tenants) &&
-         are_within(objects.access_policies, others.access_policies) &&
-         are_within(objects.tokens, others.tokens);
+bool grants_no_more(const Objects& objects, const Objects& other_objects) {
+  return each_grants_no_more(objects.tenants, other_objects.tenants) &&
+         each_grants_no_more(objects.access_policies, other_objects.access_policies) &&
+         each_grants_no_more(objects.tokens, other_objects.tokens);
 }
 
 // If a `helm upgrade` of the tenants' chart fails halfway, a token can work although the stored
 // declaration lacks it. A user revokes such a token by declaring it as inactive. This function adds
 // each such token to `stored` as active, so that the comparison sees access being taken away.
 // Returns whether it added any.
-bool add_undeclared_tokens(const Objects& wanted, Objects& stored) {
+bool add_undeclared_tokens(const Objects& updated, Objects& stored) {
   const auto count_before = stored.tokens.size();
-  for (const auto& [name, token] : wanted.tokens)
+  for (const auto& [name, token] : updated.tokens)
     if (!token.is_active && !stored.tokens.contains(name))
       stored.tokens.emplace(name, token).first->second.is_active = true;
   return stored.tokens.size() > count_before;
 }
 
-// Returns whether the update moves the Secret that holds a token to another namespace. A token
-// without a namespace of its own uses its tenant's, provided that its access policy has exactly one
-// realm. Removing all other realms can therefore move the Secret.
-bool moves_a_secret(const Objects& before, const Objects& after) {
+// Returns whether the update moves the Secret that holds a token to another namespace. A token that
+// sets no namespace uses its tenant's, provided that its access policy has exactly one realm.
+// Removing all other realms can therefore move the Secret.
+bool moves_token_secret(const Objects& before, const Objects& after) {
   return std::ranges::any_of(after.tokens, [&](const auto& name_and_object) {
     const Objects::Token& token = name_and_object.second;
     const auto policy = after.access_policies.find(token.access_policy);
@@ -115,8 +115,8 @@ bool moves_a_secret(const Objects& before, const Objects& after) {
 
 }  // namespace
 
-// Returns nullopt if the update is no revocation, or if the declarations cannot be compared in
-// full. A declaration comes with its texts (`parts`) and the result of checking them (`judgement`).
+// Returns nullopt if the update is not a revocation, or if the declarations cannot be compared in
+// full.
 std::optional<Revocation> Revocation::between(const CheckedDeclaration& before,
                                               const CheckedDeclaration& after,
                                               const yaml::Limits& limits) {
@@ -126,19 +126,21 @@ std::optional<Revocation> Revocation::between(const CheckedDeclaration& before,
                             "comparing the declarations"))
     return std::nullopt;
   Objects stored = tempo::read_written_objects(before.parts, limits);
-  const Objects wanted = tempo::read_written_objects(after.parts, limits);
-  const bool declares_new_tokens = add_undeclared_tokens(wanted, stored);
+  const Objects updated = tempo::read_written_objects(after.parts, limits);
+  const bool declares_new_tokens = add_undeclared_tokens(updated, stored);
   if (limits.effort->is_spent()) return std::nullopt;
-  const bool grants_less = grants_no_more(wanted, stored) && !grants_no_more(stored, wanted);
+  const bool grants_less = grants_no_more(updated, stored) && !grants_no_more(stored, updated);
   if (!grants_less) return std::nullopt;
   Revocation revocation(before, after);
   // The comparison above does not restrict the namespace of a newly declared token's Secret.
-  revocation.may_add_secret_to_namespace_ = declares_new_tokens || moves_a_secret(stored, wanted);
+  revocation.may_add_secret_to_namespace_ =
+      declares_new_tokens || moves_token_secret(stored, updated);
   return revocation;
 }
 
-// Counts by how many findings each code has grown. A judgement has its first findings in
-// `diagnostics`. If there are too many, the rest are `unlisted`: they have a code but no message.
+// Computes how the number of findings has changed for each code. A judgement has its first findings
+// in `diagnostics`. If there are too many, the rest are `unlisted`: they have a code but no
+// message.
 Revocation::Revocation(const CheckedDeclaration& before, const CheckedDeclaration& after)
     : before_(before), after_(after) {
   for (const auto& finding : before.judgement.diagnostics) {
@@ -178,8 +180,9 @@ bool Revocation::is_credential_already_stored(const Diagnostic& finding) const {
 bool Revocation::inherits(const Diagnostic& finding) const {
   if (finding.code == code::declared_secret_in_clear.code)
     return is_credential_already_stored(finding);
-  // If some stored findings have no value to compare, the count for the code decides alone. It
-  // also does for a finding about a token, whose expiration a revocation may bring forward.
+  // The count for the code decides alone in two cases: if some stored findings are unlisted and so
+  // have no value to compare, and if the finding is about a token, because a revocation may move
+  // the token's expiration to an earlier time.
   return may_inherit_code(finding.code) &&
          (!before_.judgement.unlisted.empty() || tempo::names_its_token(finding) ||
           stored_findings_.contains({finding.code, finding.offending_value}));

@@ -3,8 +3,8 @@
 // a leaked token to inactive.
 //
 // A revocation is urgent, so an old mistake elsewhere in the declaration should not block it. This
-// header recognises a revocation, and tells its old findings from its new findings. The caller lets
-// the old findings pass.
+// header recognises a revocation, and distinguishes its old findings from its new findings. The
+// caller lets the old findings pass.
 #pragma once
 
 #include <map>
@@ -21,16 +21,16 @@
 
 namespace tempo_admission::policy {
 
-// This is a declaration that has been checked.
+// A declaration of tenants together with the result of checking it.
 struct CheckedDeclaration {
   // Each part is the text under one key of the ConfigMap.
   std::vector<tempo::DeclaredTenantsPart> parts;
-  // The judgement has the findings of the check. A finding has a code, which names the kind of
-  // mistake, and a message.
+  // The findings of the check. Each has a code, which identifies the kind of mistake, and a
+  // message.
   const tempo::DeclaredTenantsJudgement& judgement;
 };
 
-// A Revocation borrows the texts and judgements of the stored and the new declaration.
+// An update that only takes access away. It borrows the stored and the new declaration.
 class Revocation {
  public:
   // Returns nullopt if the update from `before` to `after` grants any new access, or takes none
@@ -56,7 +56,8 @@ class Revocation {
 
   CheckedDeclaration before_;
   CheckedDeclaration after_;
-  // The new declaration has this many more findings with each code than the stored one.
+  // For each code, the number of findings in the new declaration minus the number in the stored
+  // one.
   std::map<std::string_view, int> growth_by_code_;
   // Each pair has the code of a stored finding, and the value or the name that it is about.
   std::set<std::pair<std::string_view, std::string_view>> stored_findings_;

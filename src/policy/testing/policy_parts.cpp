@@ -47,99 +47,100 @@ bool turn_off(Setting& setting) {
   return std::exchange(setting, Setting()) != Setting();
 }
 
-// A protection is a key of a rule that makes the rule refuse something.
+// A protection is a key of a rule that makes the rule refuse something, such as `maxTenants`.
 struct Protection {
   const char* key;
-  const FindingInfo* breach;            // The rule refuses with this finding.
+  const FindingInfo* finding_info;      // The rule refuses with this finding.
   bool (*remove_from)(TextRule& rule);  // Returns whether the rule had the key.
 };
 
 // tests/functional/policy/test_every_key.py fails for a key that is missing here.
 constexpr auto protections = std::to_array<Protection>({
     {.key = "tenantIds.charset",
-     .breach = &code::tenants_name_charset,
+     .finding_info = &code::tenants_name_charset,
      .remove_from = [](TextRule& rule) { return turn_off(rule.names.charset); }},
     {.key = "tenantIds.minLength",
-     .breach = &code::tenants_name_length,
+     .finding_info = &code::tenants_name_length,
      .remove_from = [](TextRule& rule) { return turn_off(rule.names.min_length); }},
     {.key = "tenantIds.maxLength",
-     .breach = &code::tenants_name_length,
+     .finding_info = &code::tenants_name_length,
      .remove_from = [](TextRule& rule) { return turn_off(rule.names.max_length); }},
     {.key = "tenantIds.pattern",
-     .breach = &code::tenants_name_pattern,
+     .finding_info = &code::tenants_name_pattern,
      .remove_from = [](TextRule& rule) { return turn_off(rule.names.pattern); }},
     {.key = "tenantIds.reserved",
-     .breach = &code::tenants_name_reserved,
+     .finding_info = &code::tenants_name_reserved,
      .remove_from = [](TextRule& rule) { return turn_off(rule.names.reserved); }},
     {.key = "tenantIds.deny",
-     .breach = &code::tenants_name_denied,
+     .finding_info = &code::tenants_name_denied,
      .remove_from = [](TextRule& rule) { return turn_off(rule.names.deny); }},
     {.key = "tenantIds.wildcard",
-     .breach = &code::tenants_wildcard_required,
+     .finding_info = &code::tenants_wildcard_required,
      .remove_from =
          [](TextRule& rule) {
            return rule.names.wildcard == WildcardTenant::required && turn_off(rule.names.wildcard);
          }},
     {.key = "tenantIds.wildcard",
-     .breach = &code::tenants_wildcard_forbidden,
+     .finding_info = &code::tenants_wildcard_forbidden,
      .remove_from =
          [](TextRule& rule) {
            return rule.names.wildcard == WildcardTenant::forbidden && turn_off(rule.names.wildcard);
          }},
     {.key = "maxTenants",
-     .breach = &code::tenants_too_many,
+     .finding_info = &code::tenants_too_many,
      .remove_from = [](TextRule& rule) { return turn_off(rule.max_tenants); }},
     {.key = "changes.removalAnnotation",
-     .breach = &code::tenants_removed,
+     .finding_info = &code::tenants_removed,
      .remove_from = [](TextRule& rule) { return turn_off(rule.changes.removal_annotation); }},
     {.key = "deleteProtection",
-     .breach = &code::tenants_delete_protected,
+     .finding_info = &code::tenants_delete_protected,
      .remove_from = [](TextRule& rule) { return turn_off(rule.delete_protection); }},
     {.key = "declared.secretNamespaces",
-     .breach = &code::declared_secret_namespace,
+     .finding_info = &code::declared_secret_namespace,
      .remove_from = [](TextRule& rule) { return turn_off(rule.declared.secret_namespaces); }},
     {.key = "declared.requireExpiration",
-     .breach = &code::declared_missing_expiration,
+     .finding_info = &code::declared_missing_expiration,
      .remove_from = [](TextRule& rule) { return turn_off(rule.declared.require_expiration); }},
     {.key = "declared.maxLifetimeDays",
-     .breach = &code::declared_expiration_too_far,
+     .finding_info = &code::declared_expiration_too_far,
      .remove_from = [](TextRule& rule) { return turn_off(rule.declared.max_lifetime); }},
     {.key = "tenantIds.allow",
-     .breach = &code::tenants_name_not_allowed,
+     .finding_info = &code::tenants_name_not_allowed,
      .remove_from =
          [](TextRule& rule) {
            rule.names.allow_by_namespace.clear();
            return turn_off(rule.names.allow);
          }},
     {.key = "allowedChangers",
-     .breach = &code::tenants_changer_not_allowed,
+     .finding_info = &code::tenants_changer_not_allowed,
      .remove_from =
          [](TextRule& rule) { return !std::exchange(rule.allowed_changers, Users()).empty(); }},
 });
 
-// A limit makes one or more "demands" on a field, such as a min, a max or a pattern. A rule's
-// `allowedFields` is stored as a limit too, which has no field and makes no other demand.
-bool stands_for_allowed_fields(const Limit& limit) {
+// Returns whether the limit represents a rule's `allowedFields`, which is stored as a limit without
+// a field and without other constraints.
+bool is_allowed_fields_limit(const Limit& limit) {
   return !limit.allowed_fields.empty();
 }
 
-// Returns a name such as "ingestion.rate_limit_bytes above 50MB, for shop". A Refusal describes one
-// demand: `what` the demand refuses ("above 50MB"), and with which `finding`.
+// Returns a name such as "ingestion.rate_limit_bytes above 50MB, for shop". `refusal` describes one
+// constraint of the limit, and `refusal.what` is the refused value, such as "above 50MB".
 std::string name_of_demand(const Limit& limit, const Refusal& refusal) {
-  if (stands_for_allowed_fields(limit)) return "allowedFields";
+  if (is_allowed_fields_limit(limit)) return "allowedFields";
   return limit.path + ' ' + refusal.what + describe_scope_and_expiry(limit) +
          (limit.namespaces.empty() ? "" : ", in " + first_few(limit.namespaces, max_listed_names));
 }
 
-// Removes one demand from one limit. `breach` is the code of the demand's finding, and `written_at`
-// is the limit's position in the policy file. Several items of `limits` can match: if the field's
-// path differs between versions of Tempo, the limit is copied for each path.
-void remove_demand(std::string_view breach, Position written_at, std::vector<Limit>& limits) {
+// Removes one constraint, such as `max`, from one limit. `finding_code` is the code that the
+// constraint reports, and `written_at` is the limit's position in the policy file. Several items of
+// `limits` can match: if the field's path differs between versions of Tempo, the limit is copied
+// for each path.
+void remove_demand(std::string_view finding_code, Position written_at, std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
     if (limit.written_at != written_at) continue;
-    if (stands_for_allowed_fields(limit)) limit.allowed_fields.clear();
+    if (is_allowed_fields_limit(limit)) limit.allowed_fields.clear();
     for (const Demand& demand : limit_demands)
-      if (demand.breach->code == breach) demand.remove_from(limit);
+      if (demand.breach->code == finding_code) demand.remove_from(limit);
   }
 }
 
@@ -171,9 +172,9 @@ bool have_same_value(const AnnotationRule& left, const AnnotationRule& right) {
 }
 
 // Returns whether the rule's `operations` leave out every request that could have this finding.
-bool is_outside_operations(const TextRule& rule, const FindingInfo& breach) {
+bool is_excluded_by_operations(const TextRule& rule, const FindingInfo& finding_info) {
   const auto is_left_out = [&](const Refusal& refusal) {
-    return refusal.finding->code == breach.code &&
+    return refusal.finding->code == finding_info.code &&
            weakening_by_operations(refusal.operations, rule.filter).ceiling == Mode::off;
   };
   return std::ranges::any_of(refusals_of_names(rule), is_left_out) ||
@@ -184,20 +185,20 @@ bool is_outside_operations(const TextRule& rule, const FindingInfo& breach) {
 //
 // Each part has a mode. Parts that are off are left out. A "ceiling" is a cap on a mode. For
 // example, a namespace can cap all rules at warn.
-class PartList {
+class PolicyPartCollector {
  public:
-  PartList(const Policy& policy, const Model& preset, std::chrono::sys_seconds now)
+  PolicyPartCollector(const Policy& policy, const Model& preset, std::chrono::sys_seconds now)
       : policy_(policy), preset_(preset), now_(now) {}
 
-  std::vector<PolicyPart> parts() && {
+  std::vector<PolicyPart> collect_parts() && {
     Mode strictest_service_mode = Mode::off;
     for (std::size_t i = 0; i < model_.services.size(); ++i) {
       add_service_rule(i);
       strictest_service_mode = std::max(strictest_service_mode, mode_of(model_.services[i]));
     }
     for (std::size_t i = 0; i < model_.common_annotations.size(); ++i)
-      add("commonAnnotations: " + model_.common_annotations[i].key, strictest_service_mode,
-          [i](Model& model) { remove_item(model.common_annotations, i); });
+      add_part("commonAnnotations: " + model_.common_annotations[i].key, strictest_service_mode,
+               [i](Model& model) { remove_item(model.common_annotations, i); });
     for (std::size_t i = 0; i < model_.texts.size(); ++i) add_text_rule(i);
     add_limits("", Mode::enforce, /*filter=*/nullptr, model_.retention,
                [](Model& model) -> auto& { return model.retention; });
@@ -206,9 +207,10 @@ class PartList {
   }
 
  private:
-  // Adds a part. With `can_fail_test`, the part is covered only if its removal fails a test.
-  // Otherwise any change in a test's findings or in its list of matching rules is enough.
-  void add(std::string name, Mode mode, std::function<void(Model&)> remove) {
+  // Adds a part, unless its mode is off. An enforced part is covered only if its removal fails a
+  // test. For any other part, a change in a test's findings or in its list of matching rules is
+  // enough.
+  void add_part(std::string name, Mode mode, std::function<void(Model&)> remove) {
     if (mode == Mode::off) return;
     parts_.push_back({.name = std::move(name),
                       .remove = std::move(remove),
@@ -216,7 +218,7 @@ class PartList {
   }
 
   // Adds a whole rule as a part. Any test covers this part if the rule matches the test's object.
-  void add_covered_by_any_match(std::string name, Mode mode, std::function<void(Model&)> remove) {
+  void add_part_covered_by_match(std::string name, Mode mode, std::function<void(Model&)> remove) {
     if (mode == Mode::off) return;
     parts_.push_back(
         {.name = std::move(name), .remove = std::move(remove), .can_fail_test = false});
@@ -228,14 +230,15 @@ class PartList {
   }
 
   // Returns the rule's mode for one finding, which a severity or a suppression may lower.
-  [[nodiscard]] Mode mode_of(const Rule& rule, const FindingInfo& breach) const {
-    const Refusal refusal{.finding = &breach, .what = "", .operations = {}};
+  [[nodiscard]] Mode mode_of(const Rule& rule, const FindingInfo& finding_info) const {
+    const Refusal refusal{.finding = &finding_info, .what = "", .operations = {}};
     const RefusalScope scope{.namespaces = rule.filter.namespaces};
     return under_ceiling(mode_of(rule), weakening_of(refusal, scope, model_, now_).ceiling);
   }
 
-  [[nodiscard]] Mode mode_of_protection(const TextRule& rule, const FindingInfo& breach) const {
-    return is_outside_operations(rule, breach) ? Mode::off : mode_of(rule, breach);
+  [[nodiscard]] Mode mode_of_protection(const TextRule& rule,
+                                        const FindingInfo& finding_info) const {
+    return is_excluded_by_operations(rule, finding_info) ? Mode::off : mode_of(rule, finding_info);
   }
 
   // A rule for Services adds annotations. With `exact` it refuses other values for them, and with
@@ -244,22 +247,22 @@ class PartList {
   void add_service_rule(std::size_t rule_index) {
     const ServiceRule& rule = model_.services[rule_index];
     const std::string name = "services/" + rule.name;
-    const auto inherited = std::ranges::find(preset_.services, rule.name, &Rule::name);
-    const bool is_new_rule = inherited == preset_.services.end();
+    const auto preset_rule = std::ranges::find(preset_.services, rule.name, &Rule::name);
+    const bool is_new_rule = preset_rule == preset_.services.end();
     if (is_new_rule)
-      add_covered_by_any_match(name, mode_of(rule), [rule_index](Model& model) {
+      add_part_covered_by_match(name, mode_of(rule), [rule_index](Model& model) {
         model.services[rule_index].mode = Mode::off;
       });
     const std::size_t first_part = parts_.size();
     add_annotations(name, rule_index,
-                    is_new_rule ? std::vector<AnnotationRule>() : inherited->annotations);
+                    is_new_rule ? std::vector<AnnotationRule>() : preset_rule->annotations);
     if (rule.is_exact)
-      add(name + ": exact", mode_of(rule, code::service_different_value),
-          [rule_index](Model& model) { model.services[rule_index].is_exact = false; });
+      add_part(name + ": exact", mode_of(rule, code::service_different_value),
+               [rule_index](Model& model) { model.services[rule_index].is_exact = false; });
     if (rule.required && can_lack_annotation(rule))
-      add(name + ": required", mode_of(rule, code::service_missing_annotation),
-          [rule_index](Model& model) { model.services[rule_index].required = false; });
-    // If the whole rule is untested, the report names only the rule instead of each of its parts.
+      add_part(name + ": required", mode_of(rule, code::service_missing_annotation),
+               [rule_index](Model& model) { model.services[rule_index].required = false; });
+    // If the whole rule is untested, the report lists only the rule instead of each of its parts.
     for (PolicyPart& part : std::span(parts_).subspan(first_part)) part.summarized_by = name;
   }
 
@@ -273,11 +276,11 @@ class PartList {
       const auto replaced =
           std::ranges::find(preset_annotations, rule.annotations[j].key, &AnnotationRule::key);
       if (replaced == preset_annotations.end())
-        add(name, mode_of(rule), [rule_index, j](Model& model) {
+        add_part(name, mode_of(rule), [rule_index, j](Model& model) {
           remove_item(model.services[rule_index].annotations, j);
         });
       else if (!have_same_value(*replaced, rule.annotations[j]))
-        add(name, mode_of(rule), [rule_index, j, original = *replaced](Model& model) {
+        add_part(name, mode_of(rule), [rule_index, j, original = *replaced](Model& model) {
           model.services[rule_index].annotations[j] = original;
         });
     }
@@ -287,7 +290,7 @@ class PartList {
   // is also a part itself.
   void add_text_rule(std::size_t rule_index) {
     const TextRule& rule = model_.texts[rule_index];
-    // `rule_names` lists the rules for Services first, and then the text rules.
+    // `rule_names` lists the rules for Services first, and then the rules for files.
     const std::string name =
         std::string(model_.rule_names[model_.services.size() + rule_index].section) + '/' +
         rule.name;
@@ -296,11 +299,12 @@ class PartList {
       const auto remove_rule = [rule_index](Model& model) {
         model.texts[rule_index].mode = Mode::off;
       };
-      // Some test must fail without the rule. The parts for limits already ask for such a test.
+      // Some test must fail without the rule. If the rule has limits, their parts already require
+      // such a test.
       if (rule.limits.empty())
-        add(name, mode_of(rule), remove_rule);
+        add_part(name, mode_of(rule), remove_rule);
       else
-        add_covered_by_any_match(name, mode_of(rule), remove_rule);
+        add_part_covered_by_match(name, mode_of(rule), remove_rule);
     }
     add_limits(name + ": ", mode_of(rule), &rule.filter, rule.limits,
                [rule_index](Model& model) -> auto& { return model.texts[rule_index].limits; });
@@ -308,27 +312,30 @@ class PartList {
     TextRule unprotected = rule;
     for (const Protection& protection : protections)
       if (protection.remove_from(unprotected))
-        add(name + ": " + protection.key, mode_of_protection(rule, *protection.breach),
-            [rule_index, protection](Model& model) {
-              protection.remove_from(model.texts[rule_index]);
-            });
+        add_part(name + ": " + protection.key, mode_of_protection(rule, *protection.finding_info),
+                 [rule_index, protection](Model& model) {
+                   protection.remove_from(model.texts[rule_index]);
+                 });
     for (std::size_t j = 0; j < rule.changes.immutable.size(); ++j)
-      add(name + ": changes.immutable of " + rule.changes.immutable[j],
-          mode_of_protection(rule, code::tenants_immutable_field), [rule_index, j](Model& model) {
-            remove_item(model.texts[rule_index].changes.immutable, j);
-          });
+      add_part(name + ": changes.immutable of " + rule.changes.immutable[j],
+               mode_of_protection(rule, code::tenants_immutable_field),
+               [rule_index, j](Model& model) {
+                 remove_item(model.texts[rule_index].changes.immutable, j);
+               });
     for (std::size_t j = 0; j < rule.changes.maximum.size(); ++j)
-      add(name + ": changes.maxChange of " + rule.changes.maximum[j].path,
-          mode_of_protection(rule, code::tenants_change_too_large), [rule_index, j](Model& model) {
-            remove_item(model.texts[rule_index].changes.maximum, j);
-          });
+      add_part(name + ": changes.maxChange of " + rule.changes.maximum[j].path,
+               mode_of_protection(rule, code::tenants_change_too_large),
+               [rule_index, j](Model& model) {
+                 remove_item(model.texts[rule_index].changes.maximum, j);
+               });
   }
 
-  // Adds a part for each demand of each limit that has not expired. `limits_in` finds the same list
-  // in the model that is being edited. Limits with the same position are copies, and count once.
+  // Adds a part for each constraint of each limit that has not expired. `get_limits` finds the same
+  // list in the model that is being edited. Limits with the same position are copies, and count
+  // once.
   void add_limits(const std::string& prefix, Mode ceiling, const ObjectFilter* filter,
                   const std::vector<Limit>& limits,
-                  const std::function<std::vector<Limit>&(Model&)>& limits_in) {
+                  const std::function<std::vector<Limit>&(Model&)>& get_limits) {
     std::set<Position> seen_positions;
     for (const Limit& limit : limits) {
       if (is_past(limit.until, now_) || !seen_positions.insert(limit.written_at).second) continue;
@@ -337,16 +344,15 @@ class PartList {
                                .tenants = limit.tenants,
                                .path = limit.path};
       for (const Refusal& refusal : refusals_of(limit)) {
-        // A max also refuses the value that means "no limit". The max's own part stands for that
+        // A max also refuses the value that means "no limit". The part for the max covers that
         // refusal too.
         if (refusal.is_implied) continue;
         const Mode mode = std::min({ceiling, limit.mode, highest_ceiling(policy_, limit.namespaces),
                                     weakening_of(refusal, scope, model_, now_).ceiling});
         if (mode == Mode::off) continue;
-        add(prefix + name_of_demand(limit, refusal), mode,
-            [limits_in, breach = refusal.finding->code, place = limit.written_at](Model& model) {
-              remove_demand(breach, place, limits_in(model));
-            });
+        add_part(prefix + name_of_demand(limit, refusal), mode,
+                 [get_limits, finding_code = refusal.finding->code, position = limit.written_at](
+                     Model& model) { remove_demand(finding_code, position, get_limits(model)); });
         parts_.back().is_exception = limit.is_exception;
       }
     }
@@ -360,9 +366,9 @@ class PartList {
       const bool is_raised = entry.second == Severity::error && finding.effect == Effect::warning &&
                              std::ranges::count(preset_.severities, entry) == 0;
       if (is_raised && can_refuse_if_raised(finding, model_))
-        add("severity: " + entry.first,
-            weakening_by_suppressions(finding, RefusalScope(), model_, now_).ceiling,
-            [code = entry.first](Model& model) { model.severities.erase(code); });
+        add_part("severity: " + entry.first,
+                 weakening_by_suppressions(finding, RefusalScope(), model_, now_).ceiling,
+                 [code = entry.first](Model& model) { model.severities.erase(code); });
     }
   }
 
@@ -377,9 +383,10 @@ class PartList {
 
 std::vector<PolicyPart> list_policy_parts(const Policy& policy, std::string_view extends,
                                           std::chrono::sys_seconds now) {
-  const auto inherited = preset(extends);
-  if (!inherited) return PartList(policy, Model(), now).parts();
-  return PartList(policy, load_policy(*inherited).value().policy.model(), now).parts();
+  const auto preset_yaml = preset(extends);
+  if (!preset_yaml) return PolicyPartCollector(policy, Model(), now).collect_parts();
+  return PolicyPartCollector(policy, load_policy(*preset_yaml).value().policy.model(), now)
+      .collect_parts();
 }
 
 // The parts are removed from last to first, so that the indices of the remaining ones stay valid.

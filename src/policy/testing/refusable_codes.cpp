@@ -42,23 +42,27 @@ bool enforces_rollouts_of(std::string_view group, const Model& model) {
   });
 }
 
-// Answers for the codes whose area does not tell which rule reports them.
-std::optional<bool> can_refuse_by_code(std::string_view name, const Model& model) {
-  if (name == code::configmap_defaults_above_limit.code)
+// Implements can_refuse_if_raised() for the codes whose prefix does not show which kind of rule
+// reports them. Returns nullopt for all other codes.
+std::optional<bool> can_refuse_special_code(std::string_view finding_code, const Model& model) {
+  if (finding_code == code::configmap_defaults_above_limit.code)
     return std::ranges::any_of(model.texts, enforces_limit_on_defaults);
-  if (is_one_of(name, {code::manifest_version_differs.code, code::manifest_leaves_policy.code}))
+  if (is_one_of(finding_code,
+                {code::manifest_version_differs.code, code::manifest_leaves_policy.code}))
     return enforces_rollouts_of(workload_group, model);
-  if (name == code::manifest_tenant_name.code) return enforces_rollouts_of(operator_group, model);
+  if (finding_code == code::manifest_tenant_name.code)
+    return enforces_rollouts_of(operator_group, model);
   return std::nullopt;
 }
 
 }  // namespace
 
-// A code such as overrides/no-rate-limit starts with its "area", which tells what kind of rule
-// reports it. Of the other areas, the webhook reports a warning only as advice, or not at all.
+// A code such as overrides/no-rate-limit starts with its "area", which shows what kind of rule
+// reports it. For areas that are not listed here, the webhook reports a warning only as advice, or
+// not at all.
 bool can_refuse_if_raised(const FindingInfo& warning, const Model& model) {
   if (warning.is_only_advice) return false;
-  if (const auto answer = can_refuse_by_code(warning.code, model)) return *answer;
+  if (const auto answer = can_refuse_special_code(warning.code, model)) return *answer;
   const std::string_view area = warning.code.substr(0, warning.code.find('/'));
   // The area "change" is about updates that lose traces, for which the policy has a separate mode.
   if (area == "change") return model.loss_mode == Mode::enforce;

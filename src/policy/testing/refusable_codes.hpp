@@ -1,6 +1,6 @@
 // A policy can raise a warning to an error. `policy test` then reports if none of the user's tests
 // is refused with that error. But some warnings can never refuse a write, for example because no
-// enforced rule reports them. This header tells the two kinds apart, so that the user is not asked
+// enforced rule reports them. This header identifies such warnings, so that the user is not asked
 // for an impossible test.
 #pragma once
 

@@ -2,8 +2,8 @@
 // expected answer.
 //
 // A Location is a YAML node with its path, and a Section is a mapping with a fixed set of keys.
-// Both record mistakes in a shared report and let the reading go on, so the user sees all mistakes
-// at once.
+// Both record errors in a shared report and continue parsing, so that the user sees all errors at
+// once.
 #include <algorithm>
 #include <cstddef>
 #include <map>
@@ -75,8 +75,8 @@ std::map<std::string, std::optional<std::string>> read_expected_annotations(
 }
 
 // Reads a Kubernetes object, which must be of this `kind` if one is given. A test has the object
-// inline or names its file; the callback `read_object` handles both. Returns an empty object if
-// `location` is null or the object cannot be read.
+// inline or gives its file name; the callback `read_object` handles both. Returns an empty object
+// if `location` is null or the object cannot be read.
 TestObject read_test_object(const Location* location, const ReadObject& read_object,
                             const std::string& kind = std::string()) {
   if (location == nullptr) return TestObject();
