@@ -24,8 +24,9 @@ bool is_failing_probe(const MountedFinding& finding) {
   return is_probe_that_must_fail(finding.detail);
 }
 
-// Once a pod is down, the update may be a step of the repair. A dry run has not stored the
-// ConfigMap that belongs to it.
+// Returns whether the write replaces pods that are all ready. If a pod is already down, the update
+// may be part of the repair. A dry run does not count, because its new ConfigMap has not been
+// stored.
 bool replaces_healthy_pods(const kube::AdmissionRequest& request) {
   return !request.dry_run && starts_pods(request) && replicas_of(request.object) > 0 &&
          has_ready_pods(request.old_object) && !has_unavailable_pods(request.old_object);
@@ -39,7 +40,8 @@ void refuse_failing_probes(Rollout& rollout, MountedFiles& files, const MountedV
   if (finding == new_verdict.nonfatal_findings.end() || !new_verdict.fatal_findings.empty() ||
       !replaces_healthy_pods(rollout.request))
     return;
-  // If pods with such a probe have got ready on this very file, something unseen answers it.
+  // If pods with the same probe became ready with this same file, then something that the webhook
+  // cannot see answers the probe, so the update is not refused.
   const bool breaks_stored_workload =
       std::ranges::any_of(old_verdict.nonfatal_findings, is_failing_probe);
   const auto config_map = files.read_config_map(finding->config_map);

@@ -23,7 +23,7 @@
 namespace tempo_admission::admission {
 namespace {
 
-// `core` has Services, ConfigMaps and Secrets.
+// `core` is the core API group, which includes Services, ConfigMaps and Secrets.
 enum class Kind : std::uint8_t { core, workload, operator_resource, other };
 
 Kind kind_of(const kube::AdmissionRequest& request) {
@@ -32,9 +32,10 @@ Kind kind_of(const kube::AdmissionRequest& request) {
   return request.kind.group == policy::operator_group ? Kind::operator_resource : Kind::other;
 }
 
-// Starts the review. Returns nullopt if no rule selects the object, or if the write only lets a
-// deletion finish, as the removal of a finalizer does.
-std::optional<Rollout> rollout_of(const policy::Policy& policy, const policy::Question& question) {
+// Starts the review of a workload or operator resource. Returns nullopt if no rule selects the
+// object, or if the write only lets a deletion finish, for example by removing a finalizer.
+std::optional<Rollout> start_rollout(const policy::Policy& policy,
+                                     const policy::Question& question) {
   // A policy can give each namespace its own mode.
   const policy::Policy& namespace_policy = in_namespace(policy, question);
   const auto rule = policy::find_rollout_rule(namespace_policy, question);
@@ -42,10 +43,10 @@ std::optional<Rollout> rollout_of(const policy::Policy& policy, const policy::Qu
   return Rollout{.policy = namespace_policy, .question = question, .rule = *rule};
 }
 
-// Lets `judge` gather the findings, and turns them into the webhook's answer.
+// Calls `judge` to collect the findings, and turns them into the webhook's decision.
 policy::Decision decide_rollout(const policy::Policy& policy, const policy::Question& question,
                                 void (&judge)(Rollout&)) {
-  auto rollout = rollout_of(policy, question);
+  auto rollout = start_rollout(policy, question);
   if (!rollout) return {};
   rollout->decision.rules = {rollout->rule};
   judge(*rollout);
@@ -53,11 +54,11 @@ policy::Decision decide_rollout(const policy::Policy& policy, const policy::Ques
 }
 
 // Returns the names of the ConfigMaps whose files the checks need.
-std::vector<std::string> wanted_files(const policy::Policy& policy,
-                                      const policy::Question& question) {
+std::vector<std::string> list_needed_config_maps(const policy::Policy& policy,
+                                                 const policy::Question& question) {
   if (kind_of(question.request) != Kind::workload)
     return policy::wanted_config_maps(policy, question.request);
-  const auto rollout = rollout_of(policy, question);
+  const auto rollout = start_rollout(policy, question);
   return rollout ? list_workload_config_maps(*rollout) : std::vector<std::string>();
 }
 
@@ -77,10 +78,9 @@ policy::Decision decide_by_kind(const policy::Policy& policy, const policy::Ques
 
 }  // namespace
 
-// Returns the names of all ConfigMaps that the webhook must fetch before it decides.
 std::vector<std::string> config_maps_wanted_for(const policy::Policy& policy,
                                                 const policy::Question& question) {
-  std::vector<std::string> names = wanted_files(policy, question);
+  std::vector<std::string> names = list_needed_config_maps(policy, question);
   // A write that loses traces passes only if someone confirms the loss as intended. The owners of a
   // namespace may do so in a special ConfigMap, which must then be fetched too.
   const kube::AdmissionRequest& request = question.request;

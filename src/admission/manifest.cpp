@@ -1,5 +1,5 @@
 // The webhook checks a Deployment or a TempoStack by reusing the offline command `check`, which
-// takes the text of a manifest. This file makes that text from chosen fields of the object.
+// takes the text of a manifest. This file builds that text from selected fields of the object.
 //
 // `check` parses with no limit on the work, but a request is untrusted. So the manifest's size is
 // limited here, and the cost of parsing it is charged in advance to an Effort, a budget of work.
@@ -25,7 +25,7 @@ using Json = nlohmann::json;
 using kube::JsonType;
 using kube::JsonValue;
 
-Json scalar_of(JsonValue value) {
+Json convert_scalar(JsonValue value) {
   if (const auto text = value.string()) return *text;
   if (const auto boolean = value.boolean()) return *boolean;
   if (const auto integer = value.integer()) return *integer;
@@ -33,43 +33,43 @@ Json scalar_of(JsonValue value) {
   return number ? Json(*number) : Json();
 }
 
-// Returns JSON text, which is also YAML. Characters outside ASCII are escaped, because YAML takes
-// some of them for line breaks.
-std::string as_yaml(const Json& value) {
+// Returns the value as JSON, which is also valid YAML. Non-ASCII characters are escaped, because
+// YAML treats some of them as line breaks.
+std::string serialize_as_yaml(const Json& value) {
   return value.dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 
-// Kubernetes has base64 in the strings below a key "binaryData".
+// Kubernetes encodes the strings under a "binaryData" key in base64.
 enum class StringEncoding : std::uint8_t { plain, base64 };
 
-// Copies fields of an object into a manifest, until the size limits in `form` are exceeded.
-class Copier {
+// Copies fields of an object into a manifest, until the size limits in `options` are exceeded.
+class FieldCopier {
  public:
-  explicit Copier(const ManifestOptions& form) : form_(form) {}
+  explicit FieldCopier(const ManifestOptions& options) : options_(options) {}
 
   // Copies the field at a path such as "spec.replicas" to the same path in the manifest.
-  void copy(JsonValue object, std::string_view path, Json& manifest) {
+  void copy_field(JsonValue object, std::string_view path, Json& manifest) {
     for (const std::string_view name : names_in_path(path)) object = object[name];
     if (object.is(JsonType::missing)) return;
     Json* target = &manifest;
     for (const std::string_view name : names_in_path(path)) target = &(*target)[std::string(name)];
-    *target = copy_of(object, StringEncoding::plain);
+    *target = deep_copy(object, StringEncoding::plain);
   }
 
   [[nodiscard]] bool exceeds_limits() const {
-    return values_ > form_.max_values || bytes_ > form_.max_bytes;
+    return value_count_ > options_.max_values || byte_count_ > options_.max_bytes;
   }
 
   // Charges the cost of parsing the manifest to `effort`, and returns false if the budget runs out.
   // The cost is estimated from the size. But a long string may hold YAML whose aliases expand to
   // much more, so charge_for_parsing() parses the long strings to measure their cost.
-  [[nodiscard]] bool pay(Effort& effort) const {
+  [[nodiscard]] bool charge_parsing_cost(Effort& effort) const {
     constexpr std::uint64_t instructions_per_value = 3500;
     constexpr std::uint64_t instructions_per_byte = 60;
-    return effort.spend(
-               steps_of((values_ * instructions_per_value) + (bytes_ * instructions_per_byte)),
-               "reading the object") &&
-           (long_strings_.empty() || charge_for_parsing(as_yaml(long_strings_), effort));
+    return effort.spend(steps_of((value_count_ * instructions_per_value) +
+                                 (byte_count_ * instructions_per_byte)),
+                        "reading the object") &&
+           (long_strings_.empty() || charge_for_parsing(serialize_as_yaml(long_strings_), effort));
   }
 
  private:
@@ -80,51 +80,50 @@ class Copier {
     long_strings_[group].push_back(text);
   }
 
-  // Returns a deep copy, which is incomplete once the limits are exceeded. The parser of the
-  // request has bounded the depth of this recursion.
-  Json copy_of(JsonValue value, StringEncoding encoding) {
-    ++values_;
-    bytes_ += value.string_or_empty().size();
+  // Returns a copy of the value, which is incomplete if the size limits are exceeded. The recursion
+  // is bounded, because the request's parser limits the nesting depth.
+  Json deep_copy(JsonValue value, StringEncoding encoding) {
+    ++value_count_;
+    byte_count_ += value.string_or_empty().size();
     if (exceeds_limits()) return {};
     if (value.string_or_empty().size() >= long_string_bytes)
       remember_long_string(value.string_or_empty(), encoding);
     const bool is_object = value.is(JsonType::object);
-    if (!is_object && !value.is(JsonType::array)) return scalar_of(value);
+    if (!is_object && !value.is(JsonType::array)) return convert_scalar(value);
     Json copy = is_object ? Json::object() : Json::array();
     for (const auto& [key, member] : value) {
-      bytes_ += key.size();
+      byte_count_ += key.size();
       if (exceeds_limits()) break;
       const StringEncoding member_encoding =
           key == "binaryData" ? StringEncoding::base64 : encoding;
-      (is_object ? copy[std::string(key)] : copy.emplace_back()) = copy_of(member, member_encoding);
+      (is_object ? copy[std::string(key)] : copy.emplace_back()) =
+          deep_copy(member, member_encoding);
     }
     return copy;
   }
 
-  const ManifestOptions& form_;
-  std::size_t values_ = 0;
-  std::size_t bytes_ = 0;
+  const ManifestOptions& options_;
+  std::size_t value_count_ = 0;
+  std::size_t byte_count_ = 0;
   Json long_strings_;
 };
 
 }  // namespace
 
-// Returns a manifest with the object's labels and the fields at `paths`, or nullopt if the manifest
-// is too large or too costly to parse.
-std::optional<std::string> build_manifest(JsonValue object, const ManifestOptions& form,
+std::optional<std::string> build_manifest(JsonValue object, const ManifestOptions& options,
                                           std::initializer_list<std::string_view> paths,
                                           Effort& effort) {
-  constexpr std::size_t max_name_bytes = 253;  // Kubernetes allows no longer name.
-  Json manifest = {{"apiVersion", form.api_version},
-                   {"kind", form.kind},
+  constexpr std::size_t max_name_bytes = 253;  // The longest name that Kubernetes allows.
+  Json manifest = {{"apiVersion", options.api_version},
+                   {"kind", options.kind},
                    {"metadata",
-                    {{"name", form.name.substr(0, max_name_bytes)},
-                     {"namespace", form.namespace_name.substr(0, max_name_bytes)}}}};
-  Copier copier(form);
-  copier.copy(object, "metadata.labels", manifest);
-  for (const std::string_view path : paths) copier.copy(object, path, manifest);
-  if (copier.exceeds_limits() || !copier.pay(effort)) return std::nullopt;
-  return as_yaml(manifest);
+                    {{"name", options.name.substr(0, max_name_bytes)},
+                     {"namespace", options.namespace_name.substr(0, max_name_bytes)}}}};
+  FieldCopier copier(options);
+  copier.copy_field(object, "metadata.labels", manifest);
+  for (const std::string_view path : paths) copier.copy_field(object, path, manifest);
+  if (copier.exceeds_limits() || !copier.charge_parsing_cost(effort)) return std::nullopt;
+  return serialize_as_yaml(manifest);
 }
 
 }  // namespace tempo_admission::admission

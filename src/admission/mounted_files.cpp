@@ -1,7 +1,7 @@
 // Checks a workload with the ConfigMaps that it mounts, to learn for example that a new image of
-// Tempo would not start with the stored tempo.yaml. The findings are sorted into a verdict with
-// three groups: faults that stop Tempo, breaches of the policy's limits (such as a minimum
-// retention), and the rest.
+// Tempo would not start with the stored tempo.yaml. The verdict has three groups of findings:
+// errors that stop Tempo, violations of the policy's limits (such as a minimum retention), and the
+// rest.
 #include "admission/mounted_files.hpp"
 
 #include <algorithm>
@@ -50,15 +50,15 @@ using discovery::Content;
 using discovery::Installation;
 
 constexpr std::string_view secret_prefix = "Secret/";
-constexpr const char* too_costly = "it is too large or too complex for the webhook";
+constexpr const char* too_costly_reason = "it is too large or too complex for the webhook";
 
-// Returns which of Tempo's files is at this key of the ConfigMap `name`, or "" if Tempo does not
-// read the key. Each installation lists the ConfigMaps and keys that one Tempo reads.
-std::string_view file_at(const std::vector<Installation>& installations, const std::string& name,
-                         const std::string& key) {
+// Returns the role of the file at this key of the ConfigMap: "tempo.yaml", "overrides", or "" if
+// Tempo does not read the key. Each installation lists the ConfigMaps and keys that it reads.
+std::string_view find_file_role(const std::vector<Installation>& installations,
+                                const std::string& config_map_name, const std::string& key) {
   for (const Installation& installation : installations)
     for (const discovery::TempoFile& file : installation.files) {
-      if (file.key != key || parse_config_map_name(file.object) != name) continue;
+      if (file.key != key || parse_config_map_name(file.object) != config_map_name) continue;
       if (file.kind == Content::config) return "tempo.yaml";
       if (file.kind == Content::overrides) return "overrides";
     }
@@ -71,13 +71,13 @@ bool has_too_many_keys(const kube::Object& object) {
          max_keys;
 }
 
-bool is_about_size(const Diagnostic& problem) {
+bool is_about_size_limit(const Diagnostic& problem) {
   return problem.code.starts_with("yaml/too-") ||
          problem.code == code::configmap_unpacks_too_large.code;
 }
 
-// Returns how strictly a finding is treated. A rule in a mild mode, such as `audit`, softens only
-// the policy's own demands. It does not soften a mistake in Tempo's file.
+// Returns the mode in which a finding about a mounted file applies to the workload. A lenient mode
+// such as `audit` applies only to violations of the policy. Tempo's own errors keep `enforce`.
 policy::Mode mode_for_workload(const policy::Finding& finding) {
   return finding.what.from_policy ? finding.mode : policy::Mode::enforce;
 }
@@ -85,10 +85,10 @@ policy::Mode mode_for_workload(const policy::Finding& finding) {
 // Converts a finding for the verdict, and leaves out its message. The message may quote the file,
 // and the sender of the review may have no right to read that file.
 MountedFinding to_mounted_finding(const policy::Finding& finding, const std::string& config_map,
-                                  std::string_view file) {
+                                  std::string_view file_role) {
   const Diagnostic& problem = finding.what;
   return {.config_map = config_map,
-          .file = file,
+          .file_role = file_role,
           .line = problem.position.line,
           .code = catalog_row(problem).code,
           .description = policy::meaning_of(problem),
@@ -96,100 +96,108 @@ MountedFinding to_mounted_finding(const policy::Finding& finding, const std::str
           .mode = mode_for_workload(finding)};
 }
 
-// Describes a finding that breaks a limit of the policy.
-MountedViolation breach_of(const policy::Finding& finding, const policy::BrokenLimit& limit,
-                           const std::string& config_map, std::string_view file) {
+MountedViolation to_mounted_violation(const policy::Finding& finding,
+                                      const policy::BrokenLimit& limit,
+                                      const std::string& config_map, std::string_view file_role) {
   const Diagnostic& problem = finding.what;
   // A warning is marked as `advice`, so that it can never refuse the workload.
   policy::EvidenceSet evidence = finding.evidence;
   evidence.add(evidence_if(problem.severity == Severity::warning, policy::Evidence::advice));
-  // The identity recognizes the same breach in the old and the new workload. It has the wording of
-  // the limit (`demand`) instead of the setting's path, which an upgrade of Tempo may change.
-  return {.finding = to_mounted_finding(finding, config_map, file),
+  // The identity matches the same violation in the old and the new workload. It uses the limit's
+  // wording (`demand`) instead of the setting's path, which a Tempo upgrade may change.
+  return {.finding = to_mounted_finding(finding, config_map, file_role),
           .limit = limit,
           .identity = limit.demand + '\0' + problem.tenant_name + '\0' + problem.offending_value,
           .evidence = evidence};
 }
 
 // Puts a finding about one file into the right group of the verdict.
-void sort_into_verdict(const policy::Finding& finding, const std::string& config_map,
-                       std::string_view file, MountedVerdict& verdict) {
-  // Without its message, a finding needs a code that the catalog of findings explains.
+void add_to_verdict(const policy::Finding& finding, const std::string& config_map,
+                    std::string_view file_role, MountedVerdict& verdict) {
+  // The finding's message is dropped, so it is only useful if the catalog describes its code.
   const bool is_in_catalog = find_finding(finding.what.code) != nullptr;
   if (!is_in_catalog) return;
   // A wrong version label is left to the ConfigMap's own review.
   if (finding.what.code == code::manifest_version_differs.code) return;
-  // The command is checked without the files, so that this warning needs no right to read them.
+  // The container's command is checked separately, so that its warning does not depend on the right
+  // to read ConfigMaps.
   if (finding.what.code == code::manifest_flag_as_command.code) return;
 
   const bool stops_tempo = check::keeps_tempo_from_starting(finding.what);
-  if (!stops_tempo && is_about_size(finding.what)) {
+  if (!stops_tempo && is_about_size_limit(finding.what)) {
     // The file exceeds only the webhook's own bounds, so its ConfigMap counts as unread.
-    if (verdict.unread_config_maps.emplace(config_map, too_costly).second)
+    if (verdict.unread_config_maps.emplace(config_map, too_costly_reason).second)
       verdict.oversized_config_maps.insert(config_map);
   } else if (finding.broken_limit) {
-    verdict.violations.push_back(breach_of(finding, *finding.broken_limit, config_map, file));
+    verdict.violations.push_back(
+        to_mounted_violation(finding, *finding.broken_limit, config_map, file_role));
   } else {
     auto& group = stops_tempo ? verdict.fatal_findings : verdict.nonfatal_findings;
-    group.insert(to_mounted_finding(finding, config_map, file));
+    group.insert(to_mounted_finding(finding, config_map, file_role));
   }
 }
 
 // Adds the findings about one ConfigMap, but only for the keys that Tempo reads.
-void add_findings(const check::CheckResult& result, const std::vector<Installation>& installations,
-                  MountedVerdict& verdict) {
+void add_config_map_findings(const check::CheckResult& result,
+                             const std::vector<Installation>& installations,
+                             MountedVerdict& verdict) {
   for (const check::ReportedFinding& reported : result.findings) {
-    const std::string_view file = file_at(installations, result.name, reported.finding.key);
-    if (!file.empty()) sort_into_verdict(reported.finding, result.name, file, verdict);
+    const std::string_view file_role =
+        find_file_role(installations, result.name, reported.finding.key);
+    if (!file_role.empty()) add_to_verdict(reported.finding, result.name, file_role, verdict);
   }
 }
 
 // Returns "a" for "Secret/a/KEY".
-std::string secret_name_in(const std::string& reference) {
+std::string parse_secret_name(const std::string& reference) {
   return reference.substr(secret_prefix.size(), reference.rfind('/') - secret_prefix.size());
 }
 
-// A gap is an input that Tempo needs but the check could not see. This records the cause of each
-// gap. `read_failures` has the reason for every unreadable ConfigMap, needed by Tempo or not.
-void add_gaps(const Installation& installation,
-              const std::map<std::string, std::string>& read_failures, MountedVerdict& verdict) {
+// Records the cause of each gap, which is an input that Tempo needs but the check could not see.
+// `read_failures` has the reason for every unreadable ConfigMap, whether or not Tempo needs it.
+void record_gap_causes(const Installation& installation,
+                       const std::map<std::string, std::string>& read_failures,
+                       MountedVerdict& verdict) {
   for (const Gap& gap : installation.gaps) {
     const std::string name = parse_config_map_name(gap.source);
     if (const auto read_failure = read_failures.find(name); read_failure != read_failures.end())
       verdict.unread_config_maps.insert(*read_failure);
     else if (gap.source.starts_with(secret_prefix))
-      verdict.secrets.insert(secret_name_in(gap.source));
+      verdict.secrets.insert(parse_secret_name(gap.source));
     else if (check::is_missing_config_map_file(installation, gap))
-      verdict.fatal_findings.insert(
-          {.config_map = name, .file = std::string_view(), .code = code::scan_missing_file.code});
+      verdict.fatal_findings.insert({.config_map = name,
+                                     .file_role = std::string_view(),
+                                     .code = code::scan_missing_file.code});
   }
 }
 
 // Marks the unread ConfigMaps that are too large or do not exist. The webhook fetches only a
 // limited number of ConfigMaps, and any further ConfigMap counts as too large.
-void classify_unread_config_maps(const policy::Fetched& fetched,
-                                 const std::map<std::string, policy::FetchedObject>& decoded,
-                                 MountedVerdict& verdict) {
+void classify_unread_config_maps(
+    const policy::Fetched& fetched,
+    const std::map<std::string, policy::FetchedObject>& parsed_config_maps,
+    MountedVerdict& verdict) {
   for (const auto& [name, reason] : verdict.unread_config_maps) {
     const auto entry = fetched.config_maps.find(name);
     if (entry == fetched.config_maps.end() || entry->second.is_too_large ||
-        has_too_many_keys(decoded.at(name).object()))
+        has_too_many_keys(parsed_config_maps.at(name).object()))
       verdict.oversized_config_maps.insert(name);
     else if (entry->second.is_absent)
       verdict.absent_config_maps.insert(name);
   }
 }
 
-// Returns a setup for each Tempo in the pod. A setup holds a Tempo's version, flags and files, but
-// here the files are left out.
-std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Workload& workload) {
+// Returns a `Setup` with the version and flags, but no files, for each Tempo container in the pod.
+std::vector<policy::Setup> build_setups_without_files(const Rollout& rollout,
+                                                      const Workload& workload) {
   std::vector<policy::Setup> setups;
   for (const discovery::Container& container : workload.containers()) {
     if (!certainly_runs_tempo(container)) continue;
     const discovery::WorkloadContainer& spec = container_spec(container);
     policy::Setup& setup =
         setups.emplace_back(policy::Setup{.image_tag = spec.tag, .containers = {spec.process}});
-    // The image's tag gives the version, unless the policy names one. The first rule decides.
+    // The version comes from the image tag, unless the policy specifies one. If several rules
+    // apply, the first rule's version is used.
     const policy::Terms& review_options = rollout.question.terms;
     const auto version_per_rule =
         policy::choose_config_versions(rollout.policy, setup, review_options);
@@ -198,15 +206,14 @@ std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Wo
   return setups;
 }
 
-// Applies the policy to this Tempo as if its tempo.yaml were empty, so that only its flags and its
-// built-in defaults count. The rules take only requests, so this makes up the creation of a
-// ConfigMap.
+// Applies the policy as if tempo.yaml were empty, so that only Tempo's flags and built-in defaults
+// count. The rules only accept requests, so this builds a request that creates a ConfigMap.
 policy::Decision decide_with_empty_config(const Rollout& rollout, const policy::Setup& setup) {
   kube::JsonReader reader;
   const kube::Object empty_config_map(reader.read({R"({"data": {"tempo.yaml": "{}"}})"}).value());
   const kube::AdmissionRequest request =
       kube::config_map_request(rollout.request.namespace_name, /*stored=*/{}, empty_config_map);
-  // The holder tells the rules which key of the ConfigMap has Tempo's configuration.
+  // The `Holder` specifies which key of the ConfigMap has Tempo's configuration.
   const policy::Holder holder{.keys = {{policy::TextFormat::config, "tempo.yaml"}}};
   // With `is_stored`, the rules that cover only updates apply to this creation too.
   const policy::Terms terms{.asker = policy::Asker::rollout, .is_stored = true};
@@ -217,19 +224,20 @@ policy::Decision decide_with_empty_config(const Rollout& rollout, const policy::
                                  .terms = terms});
 }
 
-// Adds the limits that Tempo's flags break, for a workload whose tempo.yaml could not be read. A
-// flag wins over the file, so a breach in a field that a flag sets holds whatever the file says.
-void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
-                           MountedVerdict& verdict) {
+// Adds the violations that Tempo's flags cause, for a workload whose tempo.yaml could not be read.
+// A flag overrides the file, so these violations do not depend on the file's contents.
+void add_flag_violations(const Rollout& rollout, const policy::Setup& setup,
+                         MountedVerdict& verdict) {
   const tempo::EffectiveConfig flags(
       {.version = setup.version->version, .containers = setup.containers});
   policy::Decision decision = decide_with_empty_config(rollout, setup);
   for (policy::Finding& finding : decision.findings) {
     const auto& limit = finding.broken_limit;
     if (!limit || flags.flag_settings_for(limit->field).empty()) continue;
-    // tempo.yaml was not seen, so the breach only warns unless the policy sets `strictUpdates`.
+    // tempo.yaml was not read, so the violation only warns unless the policy sets `strictUpdates`.
     finding.evidence.add(policy::Evidence::incomplete);
-    verdict.violations.push_back(breach_of(finding, *limit, /*config_map=*/"", /*file=*/""));
+    verdict.violations.push_back(
+        to_mounted_violation(finding, *limit, /*config_map=*/"", /*file_role=*/""));
   }
 }
 
@@ -238,42 +246,41 @@ void add_breaches_of_flags(const Rollout& rollout, const policy::Setup& setup,
 std::string MountedFinding::format_location() const {
   const std::string line_suffix = line == 0 ? "" : ", line " + std::to_string(line);
   return "ConfigMap " + in_quotes(config_map) +
-         (file.empty() ? "" : " (" + std::string(file) + line_suffix + ")");
+         (file_role.empty() ? "" : " (" + std::string(file_role) + line_suffix + ")");
 }
 
-// `comparison_effort_` pays for the caller's later comparison of the old and the new workload. The
-// files are parsed by then, so a third of the usual budget is enough.
+// `comparison_effort_` is the budget for comparing the old and the new workload later. The files
+// are already parsed by then, so a third of the usual budget is enough.
 MountedFiles::MountedFiles(const Rollout& rollout)
     : rollout_(rollout), comparison_effort_(policy::budget_of(rollout.policy).steps / 3) {}
 
-// Returns a ConfigMap that was fetched for this review, or the reason why it cannot be checked.
 Result<kube::Object> MountedFiles::read_config_map(const std::string& name) {
   const policy::Fetched& fetched = rollout_.question.fetched;
   if (!fetched.config_maps.contains(name))
     return failure("the workload mounts too many ConfigMaps");
-  const policy::FetchedObject& stored = decoded_.try_emplace(name, fetched, name).first->second;
+  const policy::FetchedObject& stored =
+      parsed_config_maps_.try_emplace(name, fetched, name).first->second;
   const kube::Object& object = stored.object();
   if (!object.present()) return failure(stored.failure());
-  if (has_too_many_keys(object)) return failure(too_costly);
+  if (has_too_many_keys(object)) return failure(too_costly_reason);
   return object;
 }
 
-// Checks the workload, with its files if the webhook has the right to read ConfigMaps.
 MountedVerdict MountedFiles::judge(const Workload& workload) {
-  MountedVerdict verdict = rollout_.question.fetched.may_read_config_maps
-                               ? judge_with_files(workload)
-                               : MountedVerdict{.setups = setups_without_files(rollout_, workload)};
+  MountedVerdict verdict =
+      rollout_.question.fetched.may_read_config_maps
+          ? judge_with_files(workload)
+          : MountedVerdict{.setups = build_setups_without_files(rollout_, workload)};
   // If no tempo.yaml was read, the flags can still be checked against the policy's limits.
   if (!verdict.has_read_tempo_yaml() && policy::has_limits(rollout_.policy))
-    for (const policy::Setup& setup : verdict.setups)
-      add_breaches_of_flags(rollout_, setup, verdict);
+    for (const policy::Setup& setup : verdict.setups) add_flag_violations(rollout_, setup, verdict);
   return verdict;
 }
 
 MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
   check::ConfigMapsByName config_maps;
   std::map<std::string, std::string> read_failures;
-  for (const std::string& name : workload.config_maps()) {
+  for (const std::string& name : workload.config_map_names()) {
     if (const auto object = read_config_map(name))
       config_maps.emplace(name, *object);
     else
@@ -281,22 +288,23 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
   }
 
   Effort checking_effort(policy::budget_of(rollout_.policy).steps);
-  check::CheckOptions options = rollout_.options();
+  check::CheckOptions options = rollout_.check_options();
   options.tempo.budget_and_cache = {.effort = &checking_effort, .cache = &cache_};
   // The ConfigMaps are already in the cluster, so the rules that cover only updates apply too.
   options.tempo.is_stored = true;
   // The check also returns decompressed copies of the files, for the later comparison.
   auto decompression_limits = policy::budget_of(rollout_.policy).limits;
   decompression_limits.effort = &comparison_effort_;
-  check::MountedCheckResult run = check_mounted_config_maps(
+  check::MountedCheckResult mounted_check = check_mounted_config_maps(
       rollout_.policy, options, workload.facts, config_maps, decompression_limits);
 
-  MountedVerdict verdict{.setups = std::move(run.setups)};
-  for (const Installation& installation : run.installations) {
-    add_gaps(installation, read_failures, verdict);
+  MountedVerdict verdict{.setups = std::move(mounted_check.setups)};
+  for (const Installation& installation : mounted_check.installations) {
+    record_gap_causes(installation, read_failures, verdict);
     for (const discovery::TempoFile& file : installation.files) {
       const std::string name = parse_config_map_name(file.object);
-      if (const auto role = file_at(run.installations, name, file.key); !role.empty())
+      if (const auto role = find_file_role(mounted_check.installations, name, file.key);
+          !role.empty())
         verdict.files[role] = {.config_map = name, .key = file.key};
     }
     const auto config =
@@ -304,9 +312,9 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
     if (config != installation.files.end())
       verdict.tempo_config_map_name = parse_config_map_name(config->object);
   }
-  for (const check::CheckResult& result : run.results)
-    add_findings(result, run.installations, verdict);
-  classify_unread_config_maps(rollout_.question.fetched, decoded_, verdict);
+  for (const check::CheckResult& result : mounted_check.results)
+    add_config_map_findings(result, mounted_check.installations, verdict);
+  classify_unread_config_maps(rollout_.question.fetched, parsed_config_maps_, verdict);
   return verdict;
 }
 

@@ -29,41 +29,42 @@
 
 namespace tempo_admission::admission {
 
-// Says where a mounted file has a problem, and of what kind the problem is.
+// Records the location and the kind of a problem in a mounted file.
 struct MountedFinding {
   std::string config_map;
-  // This is the role of the file, "tempo.yaml" or "overrides", and not its key in the ConfigMap. It
-  // is "" if there is no file to point at, as when the file is missing.
-  std::string_view file;
-  std::uint32_t line = 0;  // Line 0 stands for the whole file.
-  std::string_view code;   // This is a static string such as "scan/missing-file".
-  // This fixed sentence describes the problem in place of a message, which might quote the file.
+  // The role of the file, "tempo.yaml" or "overrides", rather than its key in the ConfigMap. Empty
+  // if there is no file to point at, for example because the file is missing.
+  std::string_view file_role;
+  std::uint32_t line = 0;  // 0 means the file as a whole.
+  std::string_view code;   // A static string such as "scan/missing-file".
+  // A fixed sentence that replaces the finding's message, because the message might quote the file.
   std::string_view description = {};
-  // If the code covers several cases, this names the case, so that a fitting hint can be chosen.
+  // Distinguishes the cases that share one code, so that the right hint can be chosen.
   Detail detail = Detail::none;
   // A violation of the user's policy has the mode of the violated rule, such as `warn`. Any other
   // problem has the mode `enforce`.
   policy::Mode mode = policy::Mode::enforce;
 
-  // Returns a text such as "ConfigMap 'tempo-config' (tempo.yaml, line 12)".
+  // Returns, for example, "ConfigMap 'tempo-config' (tempo.yaml, line 12)".
   [[nodiscard]] std::string format_location() const;
 
   friend std::strong_ordering operator<=>(const MountedFinding&, const MountedFinding&) = default;
 };
 
-// A breach is a setting that breaks a limit of the policy, such as "the retention must be at least
-// 10d". The setting comes from tempo.yaml, or from a flag on Tempo's command line.
+// A setting that violates a limit of the policy, such as "the retention must be at least 10d". The
+// setting comes from tempo.yaml, or from a flag on Tempo's command line.
 struct MountedViolation {
   MountedFinding finding;
   policy::BrokenLimit limit;
-  // This key recognizes the same breach in the old and the new workload. It contains the tenant and
-  // the value, so it must never be shown.
+  // A key that matches a violation in the old workload with the same violation in the new one. It
+  // contains the tenant and the value, so it must never be shown.
   std::string identity;
-  // These facts, such as "a file was not seen", decide whether the breach refuses or only warns.
+  // Facts, such as "a file could not be read", that decide whether the violation refuses the write
+  // or only warns.
   policy::EvidenceSet evidence;
 };
 
-// Says where one of Tempo's files is stored. The key must never be shown.
+// The ConfigMap and key that hold one of Tempo's files. The key must never be shown to the user.
 struct MountedFileLocation {
   std::string config_map;
   std::string key;
@@ -78,21 +79,20 @@ struct MountedVerdict {
   std::vector<MountedViolation> violations = {};
   std::set<MountedFinding> nonfatal_findings = {};
 
-  // Tempo needs a file from each of these ConfigMaps, but the webhook could not read them. The map
-  // gives the reason for each name.
+  // The ConfigMaps that Tempo needs but the webhook could not read, each with the reason.
   std::map<std::string, std::string> unread_config_maps = {};
-  std::set<std::string> absent_config_maps = {};  // These unread ConfigMaps do not exist.
-  std::set<std::string> oversized_config_maps =
-      {};  // These unread ConfigMaps are too large to check.
+  std::set<std::string> absent_config_maps = {};  // The unread ConfigMaps that do not exist.
+  // The unread ConfigMaps that are too large to check.
+  std::set<std::string> oversized_config_maps = {};
   // Tempo needs a file from each of these Secrets, which the webhook never fetches.
   std::set<std::string> secrets = {};
 
-  // These files were read. Each is listed under its role, "tempo.yaml" or "overrides".
+  // The locations of the files that were read, by role: "tempo.yaml" or "overrides".
   std::map<std::string_view, MountedFileLocation> files = {};
-  // This is the name of the ConfigMap with tempo.yaml, or "" if no tempo.yaml was read.
+  // The name of the ConfigMap that holds tempo.yaml, or "" if no tempo.yaml was read.
   std::string tempo_config_map_name = {};
-  // Each Tempo of the pod has a setup: its version, flags and files. The setups serve the check for
-  // lost traces, and their files must never be quoted.
+  // The version, flags and files with which the pod runs Tempo. They are used to check for lost
+  // traces, and the files must never be quoted.
   std::vector<policy::Setup> setups = {};
 
   [[nodiscard]] bool has_read_tempo_yaml() const { return !tempo_config_map_name.empty(); }
@@ -108,10 +108,10 @@ class MountedFiles {
  public:
   explicit MountedFiles(const Rollout& rollout);
 
-  // Checks the workload with its files. Each call gets a fresh budget of work. If the webhook has
-  // no right to read ConfigMaps, the verdict rests on the pod template alone.
+  // Checks the workload together with its mounted files. Each call gets a fresh work budget. If the
+  // webhook may not read ConfigMaps, the verdict is based on the pod template alone.
   [[nodiscard]] MountedVerdict judge(const Workload& workload);
-  // Returns the budget of work and the parsed files for comparing the old workload with the new.
+  // Returns the work budget and the parsed files for comparing the old workload with the new one.
   [[nodiscard]] policy::SharedWork comparison_budget_and_cache() {
     return {.effort = &comparison_effort_, .cache = &cache_};
   }
@@ -124,7 +124,7 @@ class MountedFiles {
   [[nodiscard]] MountedVerdict judge_with_files(const Workload& workload);
 
   const Rollout& rollout_;
-  std::map<std::string, policy::FetchedObject> decoded_;
+  std::map<std::string, policy::FetchedObject> parsed_config_maps_;
   tempo::ParseCache cache_;
   Effort comparison_effort_;
 };

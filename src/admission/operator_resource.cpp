@@ -42,8 +42,8 @@ namespace {
 constexpr std::string_view resource_field = "spec";
 
 // Returns the resource as the text of a manifest, or nullopt if it is too large to parse safely.
-std::optional<std::string> manifest_of_resource(const Rollout& rollout,
-                                                const kube::Object& object) {
+std::optional<std::string> build_resource_manifest(const Rollout& rollout,
+                                                   const kube::Object& object) {
   constexpr std::size_t max_json_values = 10'000;
   constexpr std::size_t max_resource_bytes = 256U << 10;
   constexpr std::uint64_t max_parsing_steps = 1'000'000;
@@ -54,9 +54,9 @@ std::optional<std::string> manifest_of_resource(const Rollout& rollout,
                         {resource_field, "status.tempoVersion", "status.operatorVersion"}, effort);
 }
 
-// Returns the policy to give to `check`: the same rules with a smaller budget. `check` takes a
-// fresh budget for each resource, and for each Tempo version that the operator may run. A twelfth
-// for each keeps the whole review within about twice the usual cost.
+// Returns a copy of the policy with a smaller budget, for use by `check`. `check` starts a fresh
+// budget for each resource, and for each Tempo version that the operator may run. Giving each a
+// twelfth keeps the whole review within about twice the usual cost.
 policy::Policy make_check_policy(const Rollout& rollout) {
   constexpr std::size_t budget_shares = 12;
   return policy::with_step_budget(rollout.policy,
@@ -68,15 +68,15 @@ policy::Policy make_check_policy(const Rollout& rollout) {
 std::optional<check::CheckRun> check_resource(const Rollout& rollout,
                                               const policy::Policy& check_policy,
                                               const kube::Object& object) {
-  auto manifest = manifest_of_resource(rollout, object);
+  auto manifest = build_resource_manifest(rollout, object);
   if (!manifest) return std::nullopt;
-  check::CheckOptions options = rollout.options();
+  check::CheckOptions options = rollout.check_options();
   options.include_installation_parts = true;
-  check::CheckRun run =
+  check::CheckRun check_run =
       check_all(check_policy, options, check::to_named_texts({{"resource", *std::move(manifest)}}));
-  for (check::ResolvedInstallation& part : run.parts)
+  for (check::ResolvedInstallation& part : check_run.parts)
     part.installation.resource_kind = rollout.request.kind.kind;
-  return run;
+  return check_run;
 }
 
 // The operator takes retentions, storage and tenants from these fields of `spec`.
@@ -87,13 +87,13 @@ constexpr std::array fields_that_affect_traces = {
     "tenants"};
 
 bool update_affects_traces(const kube::AdmissionRequest& request) {
-  const auto field_of = [](const kube::Object& object, std::string_view path) {
+  const auto spec_field = [](const kube::Object& object, std::string_view path) {
     kube::JsonValue value = object.json()[resource_field];
     for (const std::string_view name : names_in_path(path)) value = value[name];
     return value;
   };
   return std::ranges::any_of(fields_that_affect_traces, [&](std::string_view path) {
-    return !are_equal(field_of(request.old_object, path), field_of(request.object, path));
+    return !are_equal(spec_field(request.old_object, path), spec_field(request.object, path));
   });
 }
 
@@ -106,8 +106,9 @@ bool has_certain_loss(check::CheckReport& report) {
   return has_loss;
 }
 
-// The errors so far come from the new resource alone. Those of a tenant that only improves pass.
-void tolerate_improvements(const check::PlacesByError& improvements, Rollout& rollout) {
+// Lowers errors to warnings for tenants that the update only improves, for example by throttling
+// them. The errors were found in the new resource alone, without a comparison with the stored one.
+void tolerate_improved_tenants(const check::PlacesByError& improvements, Rollout& rollout) {
   for (policy::Finding& finding : rollout.decision.findings) {
     if (!denies_if_enforced(finding) ||
         !improvements.contains({finding.what.code, finding.what.tenant_name}))
@@ -119,14 +120,15 @@ void tolerate_improvements(const check::PlacesByError& improvements, Rollout& ro
 }
 
 // Compares the stored resource with the new one, and returns the findings about the change.
-check::CheckReport changes_between(Rollout& rollout, const policy::Policy& check_policy,
-                                   check::CheckRun before, check::CheckRun after) {
+check::CheckReport compare_resources(Rollout& rollout, const policy::Policy& check_policy,
+                                     check::CheckRun before, check::CheckRun after) {
   // The comparison has a separate budget. A third of the usual size suffices for a full resource.
   Effort effort(policy::budget_of(rollout.policy).steps / 3);
-  check::CheckOptions options = rollout.options();
+  check::CheckOptions options = rollout.check_options();
   options.effort_for_losses = &effort;
-  // compare() is made for whole repositories, where many Tempos are spread over many files. So it
-  // wants the parts joined into Tempos, and each old Tempo paired with its successor.
+  // The comparison is designed for whole repositories, which may hold many installations in many
+  // files. So the parts must be joined into installations, and each old one paired with its new
+  // one.
   const check::State old_state{join_parts(check_policy, options.tempo, std::move(before.parts))};
   const check::State new_state{join_parts(check_policy, options.tempo, std::move(after.parts))};
   // An error in the new resource may conceal a loss. In the mode `enforce`, the error itself
@@ -136,17 +138,17 @@ check::CheckReport changes_between(Rollout& rollout, const policy::Policy& check
   auto comparison =
       compare(check_policy, options, old_state, new_state, pair_installations(old_state, new_state),
               is_enforced ? check::Errors::reported : check::Errors::hidden);
-  tolerate_improvements(comparison.improvements, rollout);
+  tolerate_improved_tenants(comparison.improvements, rollout);
   check::CheckReport report = std::move(comparison.report);
   if (!effort.is_spent() || has_certain_loss(report)) return report;
-  // The budget ran out before a loss was proven, so the partial report is dropped. The user is told
-  // of that if the update touches a field that can lose traces.
+  // The budget ran out before a loss was proven, so the partial report is dropped. A possible loss
+  // is reported instead if the update changes a field that affects traces.
   if (update_affects_traces(rollout.request)) rollout.report_possible_loss(resource_field);
   return {};
 }
 
-// Returns a key for each finding, by which the same fault is recognized after an update.
-std::set<std::string> finding_identities_in(const check::CheckReport& report) {
+// Returns a key for each finding, by which the same problem is recognized after an update.
+std::set<std::string> collect_finding_identities(const check::CheckReport& report) {
   std::set<std::string> identities;
   for (const check::CheckResult& result : report.results)
     for (const check::ReportedFinding& reported : result.findings)
@@ -154,24 +156,24 @@ std::set<std::string> finding_identities_in(const check::CheckReport& report) {
   return identities;
 }
 
-// Makes the finding a warning, because the stored resource has the same fault. Refusing the update
-// would protect no pod from a fault that is already there.
-void tolerate_old_fault(const policy::FindingCollector& collector, policy::Finding& finding) {
+// Lowers the finding to a warning, because the stored resource has the same error. Refusing the
+// update would not protect any pod from an error that is already there.
+void tolerate_old_error(const policy::FindingCollector& collector, policy::Finding& finding) {
   finding.evidence.add({policy::Evidence::old, policy::Evidence::protects_no_pod});
   collector.weigh(finding);
 }
 
 // Moves the report's findings into the review's decision. `old_identities` has the keys of the
 // stored resource's findings.
-void take_findings(check::CheckReport report, const std::set<std::string>& old_identities,
-                   Rollout& rollout) {
+void move_findings_to_rollout(check::CheckReport report,
+                              const std::set<std::string>& old_identities, Rollout& rollout) {
   const policy::FindingCollector collector = rollout.collector();
   const auto adapt_to_review = [&](policy::Finding finding) {
     // The policy has a separate mode, such as `warn`, for the operator's resources.
     finding.mode = collector.mode_in_rollout(finding);
     const bool is_old = old_identities.contains(policy::identity_across_states(finding.what));
     // A rule with the option `ratchet` refuses only new errors.
-    if (is_old && rule_has_ratchet(rollout.policy, finding)) tolerate_old_fault(collector, finding);
+    if (is_old && rule_has_ratchet(rollout.policy, finding)) tolerate_old_error(collector, finding);
     return rollout.attribute_finding(resource_field, std::move(finding));
   };
   policy::Decision& decision = rollout.decision;
@@ -189,7 +191,7 @@ void take_findings(check::CheckReport report, const std::set<std::string>& old_i
 void judge_resource_creation(Rollout& rollout, const policy::Policy& check_policy) {
   auto created = check_resource(rollout, check_policy, rollout.request.object);
   if (!created) return rollout.report_object_too_large(resource_field, /*may_lose_traces=*/false);
-  take_findings(std::move(created->report), /*old_identities=*/{}, rollout);
+  move_findings_to_rollout(std::move(created->report), /*old_identities=*/{}, rollout);
 }
 
 void judge_resource_update(Rollout& rollout, const policy::Policy& check_policy) {
@@ -198,19 +200,20 @@ void judge_resource_update(Rollout& rollout, const policy::Policy& check_policy)
   if (!after || !before) {
     rollout.report_object_too_large(resource_field, update_affects_traces(rollout.request));
     // If only the stored resource is too large, the new resource still gets its own findings.
-    if (after) take_findings(std::move(after->report), /*old_identities=*/{}, rollout);
+    if (after) move_findings_to_rollout(std::move(after->report), /*old_identities=*/{}, rollout);
     return;
   }
-  take_findings(std::exchange(after->report, check::CheckReport()),
-                finding_identities_in(before->report), rollout);
-  take_findings(changes_between(rollout, check_policy, *std::move(before), *std::move(after)),
-                /*old_identities=*/{}, rollout);
+  move_findings_to_rollout(std::exchange(after->report, check::CheckReport()),
+                           collect_finding_identities(before->report), rollout);
+  move_findings_to_rollout(
+      compare_resources(rollout, check_policy, *std::move(before), *std::move(after)),
+      /*old_identities=*/{}, rollout);
 }
 
 }  // namespace
 
-// Adds the findings about the resource to the review. An update that keeps `spec` always passes, so
-// that the operator can write its finalizers and annotations.
+// An update that leaves `spec` unchanged always passes, so that the operator can write its
+// finalizers and annotations.
 void judge_operator_resource(Rollout& rollout) {
   const kube::Object& new_resource = rollout.request.object;
   const kube::Object& old_resource = rollout.request.old_object;

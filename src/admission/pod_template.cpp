@@ -1,6 +1,6 @@
 // Finds out from a workload's pod template how Tempo will run: with which image, arguments,
-// variables and mounted ConfigMaps. The webhook uses this to fetch those ConfigMaps, and to tell
-// whether an update concerns Tempo or only, say, a sidecar.
+// variables and mounted ConfigMaps. The webhook uses this to fetch those ConfigMaps, and to decide
+// whether an update affects Tempo or only something else, such as a sidecar.
 #include "admission/pod_template.hpp"
 
 #include <algorithm>
@@ -30,23 +30,24 @@ namespace {
 
 using discovery::Container;
 
-// A request is untrusted, so these limits bound its JSON values, its bytes, the steps of work for
-// reading it, and the containers that may run Tempo.
+// A request is untrusted, so these constants limit the pod's JSON values and bytes, the work spent
+// on parsing it, and the number of containers that may run Tempo.
 constexpr std::size_t max_pod_values = 4000;
 constexpr std::size_t max_pod_bytes = 64U << 10;
 constexpr std::uint64_t max_pod_steps = 400'000;
 constexpr std::size_t max_containers = 4;
 
-// The pod's annotations may be large, so they are not copied into the manifest.
-bool asks_for_sidecar(const kube::Object& workload) {
-  for (const char* map : {"labels", "annotations"})
-    for (const auto& [key, value] : workload.json()["spec"]["template"]["metadata"][map])
+// Returns whether the pod's labels or annotations request an injected sidecar. This reads the
+// workload itself, because the annotations may be large and are not copied into the manifest.
+bool requests_sidecar_injection(const kube::Object& workload) {
+  for (const char* section : {"labels", "annotations"})
+    for (const auto& [key, value] : workload.json()["spec"]["template"]["metadata"][section])
       if (helm::asks_for_injection(key, value.string_or_empty())) return true;
   return false;
 }
 
 // Returns whether Tempo would start in the same way in both containers.
-bool run_alike(const Container& a, const Container& b) {
+bool have_same_tempo_settings(const Container& a, const Container& b) {
   const auto process_fields = [](const discovery::WorkloadContainer& spec) {
     return std::tie(spec.image, spec.process.arguments, spec.process.directory,
                     spec.process.file_systems, spec.process.probed_ports,
@@ -68,12 +69,12 @@ bool run_alike(const Container& a, const Container& b) {
 }
 
 // Finds the containers that may run Tempo in a workload's manifest. This reuses the code with which
-// the command `check` examines the files of a repository, so the manifest poses as a file.
+// the command `check` examines a repository, so the manifest is passed in as a file.
 discovery::FileFacts examine_workload_manifest(std::string_view manifest) {
-  // The mounted ConfigMaps will pose as files too, under their own names. Those names are in lower
-  // case, so they cannot clash with this name.
+  // The mounted ConfigMaps are passed in as files too, named after the ConfigMaps. Those names are
+  // lower case, so they cannot clash with this one.
   constexpr std::string_view file_name = "Workload";
-  // A file that the user has named needs less proof of being Tempo's than a file found by a search.
+  // Discovery needs less evidence that a file is Tempo's if the user has specified the file.
   constexpr auto as_if_named_by_user = discovery::Chosen::by_name;
   return discovery::examine_file(
       {.file = file_name, .path = {}, .text = manifest, .chosen = as_if_named_by_user});
@@ -102,7 +103,7 @@ std::string parse_config_map_name(std::string_view reference) {
   return std::string(reference.substr(0, reference.find('/')));
 }
 
-std::vector<std::string> Workload::config_maps() const {
+std::vector<std::string> Workload::config_map_names() const {
   std::vector<std::string> names;
   for (const discovery::Container& container : containers())
     for (const discovery::Mount& mount : container_spec(container).mounts)
@@ -112,14 +113,13 @@ std::vector<std::string> Workload::config_maps() const {
   return names;
 }
 
-// Returns the version in the tag of Tempo's image, or "" if it is not known.
-std::string Workload::tag() const {
+std::string Workload::image_version() const {
   const auto tempo_container = std::ranges::find_if(containers(), certainly_runs_tempo);
   return tempo_container == containers().end() ? "" : container_spec(*tempo_container).tag;
 }
 
 bool Workload::has_same_tempo_containers(const Workload& other) const {
-  return std::ranges::equal(containers(), other.containers(), run_alike);
+  return std::ranges::equal(containers(), other.containers(), have_same_tempo_settings);
 }
 
 std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object& object) {
@@ -133,7 +133,7 @@ std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object
   if (!manifest) return std::nullopt;
   auto facts = examine_workload_manifest(*manifest);
   if (facts.declared.containers.size() > max_containers) return std::nullopt;
-  const bool may_get_sidecar = asks_for_sidecar(object);
+  const bool may_get_sidecar = requests_sidecar_injection(object);
   for (Container& container : facts.declared.containers)
     container.reader.process.may_get_sidecar = may_get_sidecar;
   return Workload{std::move(facts)};

@@ -19,7 +19,7 @@
 
 namespace tempo_admission::admission {
 
-// A finding about the pods names this field of the workload.
+// Findings about the pods are attributed to this field of the workload.
 inline constexpr std::string_view pod_template_field = policy::pod_template_key;
 
 [[nodiscard]] inline kube::JsonValue pod_template_of(const kube::Object& workload) {
@@ -40,7 +40,8 @@ inline constexpr std::string_view pod_template_field = policy::pod_template_key;
 // Returns the container's image, command line and mounts.
 [[nodiscard]] inline const discovery::WorkloadContainer& container_spec(
     const discovery::Container& container) {
-  return container.reader;  // The container is the "reader" of Tempo's files.
+  // The member is called `reader` because the container reads Tempo's files.
+  return container.reader;
 }
 
 // Returns whether the container's image or name shows that it runs Tempo. For any other container,
@@ -59,16 +60,16 @@ struct Workload {
     return facts.declared.containers;
   }
   // Returns the names of the ConfigMaps that those containers mount.
-  [[nodiscard]] std::vector<std::string> config_maps() const;
+  [[nodiscard]] std::vector<std::string> config_map_names() const;
   // Returns the version in the tag of Tempo's image. Returns "" for a tag such as "latest", or if
   // no container certainly runs Tempo.
-  [[nodiscard]] std::string tag() const;
+  [[nodiscard]] std::string image_version() const;
   // Returns whether Tempo has the same image, arguments, variables and mounts in both workloads.
   [[nodiscard]] bool has_same_tempo_containers(const Workload& other) const;
 };
 
-// Reads the old or the new object of `rollout`. Returns nullopt if the object is too large. The
-// missing old object of a creation gives a Workload without containers.
+// Reads `object`, which is the old or the new workload in the request. Returns nullopt if the
+// object is too large. An absent object (the old one of a creation) gives an empty Workload.
 [[nodiscard]] std::optional<Workload> read_workload(const Rollout& rollout,
                                                     const kube::Object& object);
 

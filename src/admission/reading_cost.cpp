@@ -24,21 +24,22 @@ bool is_long_string(const yaml::Value& value) {
 }
 
 // Parses a manifest, and recursively parses each of its long strings as YAML.
-class TrialReader {
+class TrialParser {
  public:
-  explicit TrialReader(Effort& effort) : effort_(effort), parser_(effort) {}
+  explicit TrialParser(Effort& effort) : effort_(effort), parser_(effort) {}
 
-  void read(std::string_view manifest) { visit_documents(parser_.read(manifest, /*origin=*/{})); }
+  void parse(std::string_view manifest) { visit_documents(parser_.read(manifest, /*origin=*/{})); }
 
  private:
   void visit_documents(const Result<std::vector<yaml::Value>, Diagnostic>& documents) {
-    // The parser fails for a text that is not YAML. It also fails for a string that is nested in
-    // too many other strings, which bounds the recursion.
+    // The parser fails on input that is not YAML. It also fails on a string that is nested in too
+    // many other strings, which bounds the recursion.
     if (!documents) return;
     for (const yaml::Value& document : *documents) parse_long_strings(document, Packing::none);
   }
 
-  // `packing` says whether the strings in `value` must be decoded from base64 first.
+  // Parses each long string inside `value` as YAML. `packing` specifies whether the strings must be
+  // decoded from base64 first.
   void parse_long_strings(const yaml::Value& value, Packing packing) {
     if (effort_.is_spent()) return;
     for (const yaml::Value& item : value.items) parse_long_strings(item, packing);
@@ -48,15 +49,13 @@ class TrialReader {
   }
 
   const Effort& effort_;
-  helm::Texts parser_;  // The parser charges all its work to the same Effort.
+  helm::Texts parser_;  // Charges all its work to the same Effort as `effort_`.
 };
 
 }  // namespace
 
-// Returns whether the trial stays within the budget, so that the manifest is safe to give to
-// `check`.
 bool charge_for_parsing(std::string_view manifest, Effort& effort) {
-  TrialReader(effort).read(manifest);
+  TrialParser(effort).parse(manifest);
   return !effort.is_spent();
 }
 

@@ -1,4 +1,4 @@
-// Protects the webhook from a YAML bomb: a small text whose aliases expand to a huge document.
+// Protects the webhook from a YAML bomb: a small input whose aliases expand to a huge document.
 //
 // The webhook passes untrusted manifests to the code of the offline command `check`. That code has
 // no limit on its work, and may parse any string in a manifest as YAML too. So the webhook first
@@ -16,8 +16,8 @@ namespace tempo_admission::admission {
 // be costly.
 inline constexpr std::size_t long_string_bytes = 48;
 
-// Does the trial parse of the manifest and of its long strings, with aliases expanded. Charges the
-// work to the budget `effort`, and returns false if the budget runs out.
+// Parses the manifest and its long strings as a trial, with aliases expanded, and charges the work
+// to `effort`. Returns false if the budget runs out.
 [[nodiscard]] bool charge_for_parsing(std::string_view manifest, Effort& effort);
 
 }  // namespace tempo_admission::admission

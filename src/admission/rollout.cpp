@@ -37,8 +37,7 @@ bool treats_possible_loss_as_error(const policy::FindingCollector& collector,
 
 }  // namespace
 
-// Returns the options with which to run `check`.
-check::CheckOptions Rollout::options() const {
+check::CheckOptions Rollout::check_options() const {
   return {.phase = question.phase,
           .now = question.now,
           .namespace_name = std::string(request.namespace_name),
@@ -46,7 +45,6 @@ check::CheckOptions Rollout::options() const {
           .release = std::string(policy::release_name_of(request))};
 }
 
-// Returns the identity and the size limits of the manifest to generate from the reviewed object.
 ManifestOptions Rollout::manifest_options(std::size_t max_values, std::size_t max_bytes) const {
   const policy::RolloutKind& kind = *policy::rollout_kind_of(request);
   return {.api_version = std::string(kind.group) + '/' + std::string(kind.version),
@@ -57,8 +55,6 @@ ManifestOptions Rollout::manifest_options(std::size_t max_values, std::size_t ma
           .max_bytes = max_bytes};
 }
 
-// Returns the finding, labelled with the rule that selected the object and with a field of the
-// object, such as "spec.template".
 policy::Finding Rollout::attribute_finding(std::string_view field, policy::Finding finding) const {
   finding.rule = policy.rules()[rule.rule].name;
   finding.key = field;
@@ -67,8 +63,6 @@ policy::Finding Rollout::attribute_finding(std::string_view field, policy::Findi
   return finding;
 }
 
-// Adds the finding to the decision. If the user has confirmed a loss of traces as intended,
-// `handling` says so, and the collector suppresses the finding.
 void Rollout::add(std::string_view field, policy::Finding finding,
                   const policy::Handling& handling) {
   collector().add(attribute_finding(field, std::move(finding)), decision, handling);
@@ -80,15 +74,14 @@ void Rollout::add(std::string_view field, Diagnostic problem, policy::EvidenceSe
                  .mode = policy::Mode::enforce, .what = std::move(problem), .evidence = evidence});
 }
 
-// Reports that an update may lose traces, because comparing the old and the new object is too
-// costly. The loop is empty if the policy has turned the check for losses off.
+// Adds nothing if the policy has turned off the check for lost traces.
 void Rollout::report_possible_loss(std::string_view field) {
   for (policy::Loss& loss : make_too_large_losses(policy, question))
     add(field, std::move(loss.finding), loss.handling);
 }
 
-// A possible loss of traces is added only if it is an error, because a second warning would say
-// nothing new.
+// The possible loss of traces is reported only if it is an error. As a warning, it would add
+// nothing to the warning about the size.
 void Rollout::report_object_too_large(std::string_view field, bool may_lose_traces) {
   if (may_lose_traces) {
     for (policy::Loss& loss : make_too_large_losses(policy, question))

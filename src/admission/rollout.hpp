@@ -22,18 +22,18 @@
 
 namespace tempo_admission::admission {
 
-// Gathers the findings of one rollout in `decision`. It borrows the policy and the question, which
-// holds the request and the ConfigMaps that were fetched for it.
+// Collects the findings about one workload or operator resource in `decision`. Borrows the policy
+// and the `Question`, which holds the request and the ConfigMaps that were fetched for it.
 struct Rollout {
   const policy::Policy& policy;
   const policy::Question& question;
-  // This rule of the policy has selected the object. It has a mode, such as `warn` or `enforce`.
+  // The policy's rule that selected the object, with its mode, such as `warn` or `enforce`.
   policy::RuleHit rule;
   const kube::AdmissionRequest& request = question.request;
   policy::Decision decision = {};
 
   // Returns the options with which to run `check` for this request.
-  [[nodiscard]] check::CheckOptions options() const;
+  [[nodiscard]] check::CheckOptions check_options() const;
   // Returns what is needed to generate the object's manifest: its apiVersion, kind, name and
   // namespace, and the given limits on the number of JSON values and bytes.
   [[nodiscard]] ManifestOptions manifest_options(std::size_t max_values,
@@ -42,9 +42,9 @@ struct Rollout {
   [[nodiscard]] bool is_refused() const {
     return std::ranges::any_of(decision.findings, policy::denies);
   }
-  // Returns the collector, which decides whether a finding refuses the write, warns or is
-  // suppressed. It goes by the policy, the rule's mode and the finding's evidence, which is a set
-  // of facts such as "the fault is old".
+  // Returns the collector that decides whether a finding refuses the write, warns or is suppressed.
+  // The decision depends on the policy, the rule's mode and the finding's evidence, which is a set
+  // of facts such as "the stored object has this error too".
   [[nodiscard]] policy::FindingCollector collector() const {
     return policy::FindingCollector(policy.model(), question.now, request.namespace_name,
                                     question.write())
@@ -55,16 +55,17 @@ struct Rollout {
     return collector().enforcement_of(evidence) == policy::Enforcement::warn;
   }
 
-  // Below, `field` is the part of the object that a finding blames, such as "spec.template".
+  // In the functions below, `field` is the part of the object that a finding is about, such as
+  // "spec.template".
 
   // Returns the finding, labelled with this field and with the name of `rule`.
   [[nodiscard]] policy::Finding attribute_finding(std::string_view field,
                                                   policy::Finding finding) const;
-  // Labels the finding in that way, and adds it to the decision through the collector. If the
-  // policy has an entry that confirms a loss of traces as intended, `handling` points to the entry,
-  // and the finding is suppressed.
+  // Attributes the finding to `field`, and adds it to the decision through the collector. If the
+  // policy has an entry that confirms a loss of traces as intended, `handling` points to that
+  // entry, and the finding is suppressed.
   void add(std::string_view field, policy::Finding finding, const policy::Handling& handling = {});
-  // Makes a finding of the problem, and adds it under the mode of `rule`.
+  // Wraps the diagnostic in a finding, and adds it with the mode of `rule`.
   void add(std::string_view field, Diagnostic problem, policy::EvidenceSet evidence = {});
 
   // Reports that the update may lose traces. Call this if the new object was checked, but comparing

@@ -21,13 +21,14 @@ bool starts_pods(const kube::AdmissionRequest& request) {
 }
 
 bool config_map_predates_pods(const kube::Object& config_map, const kube::Object& workload) {
-  const auto written = kube::last_write_time_of(config_map, {"data"});
-  return written && written < kube::last_write_time_of(workload, {"spec", "template"});
+  const auto data_write_time = kube::last_write_time_of(config_map, {"data"});
+  return data_write_time &&
+         data_write_time < kube::last_write_time_of(workload, {"spec", "template"});
 }
 
 bool downgrades_tempo(const Workload& before, const Workload& after) {
-  const auto old_release = tempo::parse_version(before.tag());
-  const auto new_release = tempo::parse_version(after.tag());
+  const auto old_release = tempo::parse_version(before.image_version());
+  const auto new_release = tempo::parse_version(after.image_version());
   return old_release && new_release && new_release->version < old_release->version;
 }
 

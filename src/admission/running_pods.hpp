@@ -1,4 +1,4 @@
-// What a write means for a workload's pods, and how healthy they are.
+// Helpers that determine how a write affects a workload's pods.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ namespace tempo_admission::admission {
 // running workload does not count, because scaling must work in an emergency.
 [[nodiscard]] bool starts_pods(const kube::AdmissionRequest& request);
 
-// Returns whether the workload's pod template was written after the ConfigMap's data.
+// Returns whether the ConfigMap's data was last written before the workload's pod template.
 [[nodiscard]] bool config_map_predates_pods(const kube::Object& config_map,
                                             const kube::Object& workload);
 

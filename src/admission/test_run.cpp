@@ -28,17 +28,18 @@ namespace {
 
 using nlohmann::json;
 
-// Parses an object, or returns null for an empty text. The API server gives each object the
-// namespace of its request.
-json object_in(const std::string& namespace_name, const std::string& text) {
-  if (text.empty()) return nullptr;
-  json object = json::parse(text);
+// Parses an object, or returns null for an empty string. Like the API server, this sets the
+// namespace to `namespace_name` if the object has none.
+json parse_object(const std::string& namespace_name, const std::string& object_json) {
+  if (object_json.empty()) return nullptr;
+  json object = json::parse(object_json);
   object.at("metadata").emplace("namespace", namespace_name);
   return object;
 }
 
-// Kubernetes derives the groups of a service account from its name.
-std::vector<std::string> groups_of_writer(const policy::PolicyTest& test) {
+// Returns the groups of the test's user, including those that Kubernetes adds implicitly: for every
+// authenticated user, and for a service account.
+std::vector<std::string> list_user_groups(const policy::PolicyTest& test) {
   constexpr std::string_view prefix = "system:serviceaccount:";
   std::vector<std::string> groups = test.groups;
   groups.emplace_back("system:authenticated");
@@ -50,8 +51,8 @@ std::vector<std::string> groups_of_writer(const policy::PolicyTest& test) {
 }
 
 // Returns the `request` of the AdmissionReview for the test's write.
-json request_of_test(const policy::PolicyTest& test) {
-  const json subject = object_in("default", test.object.empty() ? test.old_object : test.object);
+json build_test_request(const policy::PolicyTest& test) {
+  const json subject = parse_object("default", test.object.empty() ? test.old_object : test.object);
   const std::string namespace_name = subject.at("metadata").at("namespace");
   const std::string api_version = subject.at("apiVersion");
   const std::string kind = subject.at("kind");
@@ -66,18 +67,18 @@ json request_of_test(const policy::PolicyTest& test) {
       {"name", subject.at("metadata").value("name", "")},
       {"namespace", namespace_name},
       {"operation", test.object.empty() ? "DELETE" : write_operation},
-      {"userInfo", {{"username", test.user}, {"groups", groups_of_writer(test)}}},
-      {"object", object_in(namespace_name, test.object)},
-      {"oldObject", object_in(namespace_name, test.old_object)}};
+      {"userInfo", {{"username", test.user}, {"groups", list_user_groups(test)}}},
+      {"object", parse_object(namespace_name, test.object)},
+      {"oldObject", parse_object(namespace_name, test.old_object)}};
 }
 
-// Plays the fetch of a ConfigMap. `config_maps` has the JSON of each ConfigMap in the test's
-// pretended cluster.
-policy::FetchedConfigMap stored_in_test(const std::vector<std::string>& config_maps,
-                                        const std::string& namespace_name,
-                                        const std::string& name) {
-  for (const std::string& text : config_maps) {
-    const json stored = object_in(namespace_name, text);
+// Simulates fetching a ConfigMap. `config_maps` has the JSON of each ConfigMap that the test
+// declares to be in the cluster.
+policy::FetchedConfigMap fetch_test_config_map(const std::vector<std::string>& config_maps,
+                                               const std::string& namespace_name,
+                                               const std::string& name) {
+  for (const std::string& object_json : config_maps) {
+    const json stored = parse_object(namespace_name, object_json);
     const json& metadata = stored.at("metadata");
     if (metadata.value("name", "") == name && metadata.at("namespace") == namespace_name)
       return {.json = stored.dump()};
@@ -93,13 +94,13 @@ Annotations annotations_of(const json& object) {
   return annotations.is_null() ? Annotations() : annotations.get<Annotations>();
 }
 
-json patched(const json& object, const policy::Decision& decision) {
+json apply_patch(const json& object, const policy::Decision& decision) {
   return object.patch(json::parse(kube::encode_patch(decision.patch)));
 }
 
-// The webhook tells a user's annotations from its own by a Service's managedFields. This adds those
-// fields as an API server would: the user owns every annotation but `webhook_annotations`. If the
-// test supplies managedFields itself, they stay.
+// Adds managedFields to the Service as an API server would, so that the user owns every annotation
+// except `webhook_annotations`. The webhook needs them to distinguish the user's annotations from
+// its own. If the test supplies managedFields, they are kept.
 void add_field_manager(const Annotations& webhook_annotations, json& service) {
   json owned_fields = json::object();
   for (const auto& annotation : annotations_of(service))
@@ -110,32 +111,32 @@ void add_field_manager(const Annotations& webhook_annotations, json& service) {
   service.at("metadata").emplace("managedFields", json::array({manager}));
 }
 
-// Plays the API server for one test. It borrows the policy and the test.
+// Simulates the API server for one test. Borrows the policy and the test.
 class TestRun {
  public:
   TestRun(const policy::Policy& policy, const policy::PolicyTest& test,
           std::chrono::sys_seconds now)
       : policy_(policy), test_(test), now_(now) {}
 
-  Result<TestOutcome> outcome() {
-    json request = request_of_test(test_);
+  Result<TestOutcome> run() {
+    json request = build_test_request(test_);
     const std::string kind = request.at("kind").at("kind");
-    // The rules would judge a Secret, but the API server sends one only if a rule asks for that.
+    // The rules could check any Secret, but the API server sends Secrets only if a rule opts in.
     if (kind == "Secret" && !policy::checks_secrets(policy_))
       return TestOutcome{.not_selected_reason =
                              "a Secret is sent only to a rule with secrets: true"};
     if (kind == "Service" && request.at("operation") == "UPDATE") {
-      const Annotations webhook_annotations = annotations_from_webhook(request);
+      const Annotations webhook_annotations = find_webhook_annotations(request);
       add_field_manager(webhook_annotations, request.at("oldObject"));
       add_field_manager(webhook_annotations, request.at("object"));
     }
-    return through_both_phases(std::move(request));
+    return send_through_both_phases(std::move(request));
   }
 
  private:
-  // Sends one review. If the webhook asks for stored ConfigMaps, sends it again with those of the
-  // test. The views in the result are valid until the next call.
-  Admission send(const json& request, kube::Phase phase) {
+  // Sends one review to the webhook. If the webhook needs stored ConfigMaps, sends the review again
+  // with the test's ConfigMaps. The views in the result are valid until the next call.
+  Admission send_review(const json& request, kube::Phase phase) {
     body_ = json{{"apiVersion", "admission.k8s.io/v1"},
                  {"kind", "AdmissionReview"},
                  {"request", request}}
@@ -144,21 +145,22 @@ class TestRun {
     Admission admission = admitter_.admit(policy_, phase, {body_}, nullptr, now_, fetched);
     if (!test_.config_maps || admission.wanted.empty()) return admission;
     for (const std::string& name : admission.wanted)
-      fetched.config_maps[name] = stored_in_test(*test_.config_maps, request.at("namespace"), name);
+      fetched.config_maps[name] =
+          fetch_test_config_map(*test_.config_maps, request.at("namespace"), name);
     return admitter_.admit(policy_, phase, {body_}, nullptr, now_, fetched);
   }
 
-  // Returns the stored annotations that count as added by the webhook:
-  // - the record, an annotation in which the webhook lists its additions;
-  // - those that the record lists;
-  // - those that the Service would get if it were created without annotations.
-  Annotations annotations_from_webhook(json request) {
+  // Returns the stored Service's annotations that count as added by the webhook:
+  // - tempo-admission.io/added, in which the webhook records its additions;
+  // - the annotations that this record lists;
+  // - the annotations that the Service would get if it were created without any.
+  Annotations find_webhook_annotations(json request) {
     Annotations stored = annotations_of(request.at("oldObject"));
     request["operation"] = "CREATE";
     request["object"] = std::exchange(request.at("oldObject"), nullptr);
     request["object"]["metadata"].erase("annotations");
-    const Annotations added =
-        annotations_of(patched(request.at("object"), send(request, kube::Phase::mutate).decision));
+    const Annotations added = annotations_of(
+        apply_patch(request.at("object"), send_review(request, kube::Phase::mutate).decision));
     const auto record = stored.find(std::string(policy::added_annotation));
     const std::string record_text = record == stored.end() ? "" : record->second;
     std::erase_if(stored, [&](const auto& annotation) {
@@ -169,14 +171,14 @@ class TestRun {
     return stored;
   }
 
-  Result<TestOutcome> through_both_phases(json request) {
+  Result<TestOutcome> send_through_both_phases(json request) {
     TestOutcome outcome;
     for (const kube::Phase phase : {kube::Phase::mutate, kube::Phase::validate}) {
-      const Admission admission = send(request, phase);
+      const Admission admission = send_review(request, phase);
       if (!admission.error.empty()) return failure(admission.error);
       for (const policy::RuleHit& hit : admission.decision.rules)
-        // An unlabelled hit means that the rule does not select the object, whose files merely look
-        // like Tempo's.
+        // With `is_unlabelled`, the rule does not select the object. It only checked the object
+        // because the files look like Tempo's.
         if (!hit.is_unlabelled) outcome.rules.insert(policy_.rules().at(hit.rule).name);
       outcome.not_selected_reason =
           outcome.rules.empty() ? policy::explain_why_not_selected(policy_, admission.request) : "";
@@ -186,7 +188,7 @@ class TestRun {
                                     .message = finding.what.message,
                                     .denies = denies(finding)});
       if (!admission.decision.allowed) return outcome;
-      request["object"] = patched(request.at("object"), admission.decision);
+      request["object"] = apply_patch(request.at("object"), admission.decision);
     }
     outcome.annotations = annotations_of(request.at("object"));
     return outcome;
@@ -204,7 +206,7 @@ class TestRun {
 Result<TestOutcome> run_test(const policy::Policy& policy, const policy::PolicyTest& test,
                              std::chrono::sys_seconds now) {
   try {
-    return TestRun(policy, test, test.date ? *test.date : now).outcome();
+    return TestRun(policy, test, test.date ? *test.date : now).run();
   } catch (const json::exception& error) {
     return failure(std::string("not a valid object: ") + error.what());
   }

@@ -21,48 +21,52 @@
 namespace tempo_admission::admission {
 namespace {
 
-// The result has no reason if a rule selects the next update of the file.
-policy::NotJudged why_unguarded(const Rollout& rollout, MountedFiles& files,
-                                const MountedFileLocation& file) {
+// Explains why no rule would check the next update of the file. The result's `reason` is empty if a
+// rule would check it.
+policy::NotJudged explain_why_unguarded(const Rollout& rollout, MountedFiles& files,
+                                        const MountedFileLocation& file) {
   const kube::Object stored = files.read_config_map(file.config_map).value_or(kube::Object());
   return policy::unguarded(rollout.policy,
                            kube::config_map_request(rollout.request.namespace_name, stored, stored),
                            file.key);
 }
 
-bool has_guarded(std::string_view role, const Rollout& rollout, MountedFiles& files,
-                 const MountedVerdict& verdict) {
+bool has_guarded_file(std::string_view role, const Rollout& rollout, MountedFiles& files,
+                      const MountedVerdict& verdict) {
   const auto file = verdict.files.find(role);
-  return file != verdict.files.end() && why_unguarded(rollout, files, file->second).reason.empty();
+  return file != verdict.files.end() &&
+         explain_why_unguarded(rollout, files, file->second).reason.empty();
 }
 
-void report_leaving(Rollout& rollout, std::string_view role, const std::string& place,
-                    const std::string& hint) {
-  rollout.add(
-      pod_template_field,
-      diagnostic(code::manifest_leaves_policy, Position(),
-                 "the policy would no longer check the " + std::string(role) + ", now in " + place,
-                 hint),
-      {policy::Evidence::workload});
+void report_file_leaves_policy(Rollout& rollout, std::string_view role, const std::string& location,
+                               const std::string& hint) {
+  rollout.add(pod_template_field,
+              diagnostic(code::manifest_leaves_policy, Position(),
+                         "the policy would no longer check the " + std::string(role) + ", now in " +
+                             location,
+                         hint),
+              {policy::Evidence::workload});
 }
 
-// Only tempo.yaml names the overrides file, so a Secret beside a known tempo.yaml has the tenants.
+// Reports each Secret from which Tempo reads a file that no rule checks. If tempo.yaml was read
+// from a ConfigMap, the Secret must hold the overrides file. Otherwise it is assumed to hold
+// tempo.yaml.
 void check_mounted_secrets(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
                            const MountedVerdict& new_verdict) {
-  const bool has_tenants = new_verdict.has_read_tempo_yaml();
-  if (new_verdict.secrets.empty() || (!has_tenants && policy::checks_secrets(rollout.policy)))
+  const bool holds_overrides = new_verdict.has_read_tempo_yaml();
+  if (new_verdict.secrets.empty() || (!holds_overrides && policy::checks_secrets(rollout.policy)))
     return;
-  const std::string_view role = has_tenants ? "overrides" : "tempo.yaml";
-  const char* hint = has_tenants ? "keep the tenants in a ConfigMap"
-                                 : "set secrets: true in the policy's rule 'config'";
+  const std::string_view role = holds_overrides ? "overrides" : "tempo.yaml";
+  const char* hint = holds_overrides ? "keep the tenants in a ConfigMap"
+                                     : "set secrets: true in the policy's rule 'config'";
   for (const std::string& name : new_verdict.secrets) {
-    const std::string place = "the Secret " + in_quotes(name);
-    if (has_guarded(role, rollout, files, old_verdict))
-      report_leaving(rollout, role, place, hint);
+    const std::string location = "the Secret " + in_quotes(name);
+    if (has_guarded_file(role, rollout, files, old_verdict))
+      report_file_leaves_policy(rollout, role, location, hint);
     else
       rollout.add(pod_template_field,
                   diagnostic(code::configmap_not_read, Position(),
-                             "Tempo's file in " + place + " is not checked", hint),
+                             "Tempo's file in " + location + " is not checked", hint),
                   {policy::Evidence::unchecked_secret});
   }
 }
@@ -92,12 +96,13 @@ void check_unguarded_files(Rollout& rollout, MountedFiles& files, const MountedV
   check_mounted_secrets(rollout, files, old_verdict, new_verdict);
   if (old_verdict.files == new_verdict.files) return;
   for (const auto& [role, file] : new_verdict.files) {
-    const policy::NotJudged why = why_unguarded(rollout, files, file);
-    if (why.reason.empty()) continue;
+    const policy::NotJudged explanation = explain_why_unguarded(rollout, files, file);
+    if (explanation.reason.empty()) continue;
     if (!rollout.request.old_object.present()) warn_if_under_other_key(rollout, files, role, file);
-    if (!has_guarded(role, rollout, files, old_verdict)) continue;
-    report_leaving(rollout, role, "ConfigMap " + in_quotes(file.config_map),
-                   why.labels.empty() ? why.reason : "label it " + joined(why.labels));
+    if (!has_guarded_file(role, rollout, files, old_verdict)) continue;
+    report_file_leaves_policy(
+        rollout, role, "ConfigMap " + in_quotes(file.config_map),
+        explanation.labels.empty() ? explanation.reason : "label it " + joined(explanation.labels));
   }
 }
 

@@ -1,4 +1,4 @@
-// A workload can take a release out of the policy, by mounting a file that no rule selects.
+// A workload can bypass the policy by mounting an "unguarded" file, which no rule selects.
 #pragma once
 
 #include "admission/mounted_files.hpp"
@@ -6,8 +6,8 @@
 
 namespace tempo_admission::admission {
 
-// Reports each such file that replaces a selected one, and the Secrets that no rule checks. The
-// messages quote only the workload and the policy.
+// Reports each unguarded file that replaces a file that a rule selects, and each mounted Secret
+// that no rule checks. The messages quote only the workload and the policy.
 void check_unguarded_files(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
                            const MountedVerdict& new_verdict);
 

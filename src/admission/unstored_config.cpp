@@ -24,27 +24,27 @@ namespace tempo_admission::admission {
 namespace {
 
 // With this annotation on the workload or its pods, a user turns the check off for one checksum.
-constexpr std::string_view allowing_annotation = "tempo-admission.io/allow-checksum";
+constexpr std::string_view allow_checksum_annotation = "tempo-admission.io/allow-checksum";
 
-// Returns the value of `allowing_annotation` that lets this checksum pass. The prefix makes it a
-// string to YAML, whatever the digits are.
-std::string allowing_value_for(std::string_view checksum) {
+// Returns the value of `allow_checksum_annotation` that allows this checksum. The prefix keeps YAML
+// from reading the digits as a number.
+std::string format_allow_checksum_value(std::string_view checksum) {
   constexpr std::size_t digits = 12;
   return "sha-" + std::string(checksum.substr(0, digits));
 }
 
-bool is_allowed_by(const kube::Object& workload, std::string_view checksum) {
-  const std::string allowing_value = allowing_value_for(checksum);
-  return workload.annotations().find(allowing_annotation) == allowing_value ||
-         kube::Object(pod_template_of(workload)).annotations().find(allowing_annotation) ==
-             allowing_value;
+bool is_checksum_allowed(const kube::Object& workload, std::string_view checksum) {
+  const std::string expected_value = format_allow_checksum_value(checksum);
+  return workload.annotations().find(allow_checksum_annotation) == expected_value ||
+         kube::Object(pod_template_of(workload)).annotations().find(allow_checksum_annotation) ==
+             expected_value;
 }
 
-// Returns whether the pods get a new checksum that should fit the stored file. A dry run is exempt,
-// because it never stores its ConfigMap.
-bool needs_check(const kube::AdmissionRequest& request, const ChecksumChange& change) {
+// Returns whether the pods get a new checksum that should match the stored file. A dry run is
+// exempt, because it never stores its ConfigMap.
+bool needs_checksum_check(const kube::AdmissionRequest& request, const ChecksumChange& change) {
   const bool has_new_checksum = !change.after.empty() && change.after != change.before;
-  return has_new_checksum && !request.dry_run && !is_allowed_by(request.object, change.after);
+  return has_new_checksum && !request.dry_run && !is_checksum_allowed(request.object, change.after);
 }
 
 // Returns the clients that wrote this annotation of the pods, according to managedFields.
@@ -81,16 +81,16 @@ bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_v
 
 }  // namespace
 
-// Reports the update of a workload if the stored file fits the old checksum, but not the new one.
+// Reports the update if the stored file matches the old checksum, but not the new one.
 void check_update_for_unstored_config(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = read_checksum_change(request);
-  if (!needs_check(request, change) ||
+  if (!needs_checksum_check(request, change) ||
       !has_skipped_config_map(request, change.annotation, config_map))
     return;
   const auto stored_checksums = compute_possible_checksums(config_map, change.annotation);
   if (is_one_of(change.after, stored_checksums)) return;
-  // If the old checksum does not fit either, it may be computed in a way that we do not know.
+  // If the old checksum does not match either, it may be computed in a way that we do not know.
   if (!is_one_of(change.before, stored_checksums)) return;
   // With this evidence, the finding only warns unless the policy sets `strictUpdates`.
   const policy::EvidenceSet evidence{policy::Evidence::incomplete,
@@ -104,18 +104,18 @@ void check_update_for_unstored_config(Rollout& rollout, const kube::Object& conf
               evidence);
 }
 
-// A creation has no old checksum that could prove the cause, so only the first error's hint
-// changes.
+// A new workload has no old checksum that could prove that the file was not stored. So this adds no
+// finding, and only replaces the hint of the first error.
 void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = read_checksum_change(request);
   const auto error = std::ranges::find_if(rollout.decision.findings, policy::denies);
   const bool is_refused_creation =
       !request.old_object.present() && error != rollout.decision.findings.end();
-  if (!is_refused_creation || !needs_check(request, change)) return;
-  const bool fits_stored_file =
+  if (!is_refused_creation || !needs_checksum_check(request, change)) return;
+  const bool matches_stored_file =
       is_one_of(change.after, compute_possible_checksums(config_map, change.annotation));
-  if (fits_stored_file) return;
+  if (matches_stored_file) return;
   error->what.hint = "the update of ConfigMap " + in_quotes(config_map.name()) +
                      " was probably refused; an earlier warning or the Event Refused says why";
   // An error may come with snippets that the user can paste to let the write pass: one for the

@@ -9,15 +9,15 @@
 
 namespace tempo_admission::admission {
 
-// `config_map` is the ConfigMap with tempo.yaml, as the cluster has it now.
+// In both functions, `config_map` is the currently stored ConfigMap that holds tempo.yaml.
 
-// Reports the update of a workload if its new tempo.yaml is provably unstored. The policy decides
-// whether that finding refuses the update or only warns.
+// Reports the update of a workload if it is certain that its new tempo.yaml was not stored. The
+// policy decides whether that finding refuses the update or only warns.
 void check_update_for_unstored_config(Rollout& rollout, const kube::Object& config_map);
 
-// If other checks have refused the creation of a workload, an unstored tempo.yaml may be the real
-// cause. This says so in the hint of the first error, if the pods' checksum does not fit
-// `config_map`.
+// If other checks have refused the creation of a workload, the real cause may be that its
+// tempo.yaml was not stored. If the pods' checksum does not match `config_map`, this function
+// mentions that cause in the hint of the first error.
 void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::Object& config_map);
 
 }  // namespace tempo_admission::admission

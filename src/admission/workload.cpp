@@ -54,14 +54,13 @@ using policy::Evidence;
 
 constexpr std::size_t max_reasons = 5;
 
-// Holds the workload before and after the write, be it a creation, an edit or a restart.
+// Holds the workload before and after a write, which may be a creation, an edit or a restart.
 struct Change {
-  // A Workload lists the containers that may run Tempo. `before` is empty for a creation, or if the
-  // stored workload is too large to read.
+  // Has no containers if the write is a creation, or if the stored workload is too large to read.
   Workload before;
-  // The new workload is nullopt if it is too large.
+  // This is nullopt if the new workload is too large to read.
   std::optional<Workload> after;
-  // The two are comparable if neither is too large.
+  // True if neither workload is too large to read.
   bool is_comparable = true;
 };
 
@@ -72,7 +71,7 @@ bool deletes_volume_claims(const kube::AdmissionRequest& request) {
          replicas_of(request.object) < replicas_of(request.old_object);
 }
 
-// Returns whether a mere restart is checked too. A restart can fail, because the new pods read the
+// Returns whether plain restarts are checked too. A restart can fail, because the new pods read the
 // files that are stored now. The check needs the policy's option `strictUpdates`, and the right to
 // fetch ConfigMaps.
 bool checks_restarts(const Rollout& rollout) {
@@ -82,16 +81,16 @@ bool checks_restarts(const Rollout& rollout) {
 
 // Returns whether the write needs a check. The API server filters writes by the same test, in the
 // webhook's match condition `changes-pods`.
-bool is_of_concern(const Rollout& rollout) {
+bool needs_check(const Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
   return checks_restarts(rollout) ? starts_pods(request) || deletes_volume_claims(request)
                                   : changes_pod_spec(request);
 }
 
-// Returns nullopt if the workload does not run Tempo, or its update is of no concern.
-std::optional<Change> change_in(const Rollout& rollout) {
+// Returns nullopt if the workload does not run Tempo, or if the write needs no check.
+std::optional<Change> read_workload_change(const Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
-  if (!is_of_concern(rollout)) return std::nullopt;
+  if (!needs_check(rollout)) return std::nullopt;
   auto before = read_workload(rollout, request.old_object);
   auto after = read_workload(rollout, request.object);
   const bool is_comparable = before && after;
@@ -103,64 +102,67 @@ std::optional<Change> change_in(const Rollout& rollout) {
                 .is_comparable = is_comparable};
 }
 
-// Returns the version label of the workload or of its pods, or "" if that is no version.
-std::string labelled_version_of(const kube::Object& workload) {
+// Returns the version label of the workload or of its pods, or "" if it is missing or is not a
+// version.
+std::string read_version_label(const kube::Object& workload) {
   auto label = workload.labels().find(policy::pinned_version_label);
   if (!label) label = workload.labels().find(kube::version_label);
   if (!label) label = kube::Object(pod_template_of(workload)).labels().find(kube::version_label);
   return label && tempo::parse_version(*label) ? std::string(*label) : "";
 }
 
-// The image and the version label of a workload name these two different releases of Tempo.
-struct VersionContradiction {
-  std::string of_image;
-  std::string of_label;
+// The two different Tempo releases that a workload's image and its version label specify.
+struct VersionMismatch {
+  std::string image_release;
+  std::string label_release;
 
-  bool operator==(const VersionContradiction&) const = default;
+  bool operator==(const VersionMismatch&) const = default;
 };
 
-// Returns nullopt if the image and the label agree, or if either names no release.
-std::optional<VersionContradiction> contradiction_in(const kube::Object& object,
+// Returns nullopt if the image and the version label agree, or if either is not a version.
+std::optional<VersionMismatch> find_version_mismatch(const kube::Object& object,
                                                      const Workload& workload) {
-  const std::string tag = workload.tag();
-  const std::string label = labelled_version_of(object);
-  if (tag.empty() || label.empty()) return std::nullopt;
-  VersionContradiction releases{.of_image = tempo::release_of(tag),
-                                .of_label = tempo::release_of(label)};
-  if (releases.of_image == releases.of_label) return std::nullopt;
+  const std::string image_version = workload.image_version();
+  const std::string label = read_version_label(object);
+  if (image_version.empty() || label.empty()) return std::nullopt;
+  VersionMismatch releases{.image_release = tempo::release_of(image_version),
+                           .label_release = tempo::release_of(label)};
+  if (releases.image_release == releases.label_release) return std::nullopt;
   return releases;
 }
 
-// Returns whether both image tags are versions, and name different releases of Tempo.
-bool changes_release(const Workload& before, const Workload& after) {
-  const std::string old_tag = before.tag();
-  const std::string new_tag = after.tag();
+// Returns whether both image tags are versions, and belong to different releases of Tempo.
+bool changes_tempo_release(const Workload& before, const Workload& after) {
+  const std::string old_tag = before.image_version();
+  const std::string new_tag = after.image_version();
   return !old_tag.empty() && !new_tag.empty() &&
          tempo::release_of(old_tag) != tempo::release_of(new_tag);
 }
 
-std::string scan_command_for(const Rollout& rollout, const Workload& workload) {
+std::string format_scan_command(const Rollout& rollout, const Workload& workload) {
   return policy::scan_command(rollout.request.namespace_name)
-      .add({"--tempo-version", workload.tag()})
+      .add({"--tempo-version", workload.image_version()})
       .text();
 }
 
-// Warns of a version label that contradicts the image. Only a new contradiction is reported, so a
-// patch release stays quiet.
-void check_label(Rollout& rollout, const Workload& before, const Workload& after) {
-  const auto contradiction = contradiction_in(rollout.request.object, after);
-  if (!contradiction || contradiction == contradiction_in(rollout.request.old_object, before))
+// Warns if the version label contradicts the image. Only a new mismatch is reported, so an upgrade
+// to a patch release does not repeat the warning.
+void check_version_label(Rollout& rollout, const Workload& before, const Workload& after) {
+  const auto version_mismatch = find_version_mismatch(rollout.request.object, after);
+  if (!version_mismatch ||
+      version_mismatch == find_version_mismatch(rollout.request.old_object, before))
     return;
-  rollout.add(pod_template_field,
-              diagnostic(code::manifest_version_differs, Position(),
-                         "the image is Tempo " + after.tag() + ", but the version label is " +
-                             labelled_version_of(rollout.request.object),
-                         "check its files with: " + scan_command_for(rollout, after)));
+  rollout.add(
+      pod_template_field,
+      diagnostic(code::manifest_version_differs, Position(),
+                 "the image is Tempo " + after.image_version() + ", but the version label is " +
+                     read_version_label(rollout.request.object),
+                 "check its files with: " + format_scan_command(rollout, after)));
 }
 
 // Returns warnings about flags that the image's Tempo does not define. A container is skipped if
 // this program does not know its release of Tempo.
-Diagnostics unknown_flags_in(const Workload& workload) {
+Diagnostics find_unknown_flags(const Workload& workload) {
   Diagnostics warnings;
   for (const Container& container : workload.containers()) {
     const auto& spec = container_spec(container);
@@ -168,7 +170,7 @@ Diagnostics unknown_flags_in(const Workload& workload) {
     if (!release || release->fit != tempo::ParsedVersion::Fit::known) continue;
     tempo::ConfigSettings settings;
     settings.version = release->version;
-    // `later` says whether the image may be a later patch than this program knows.
+    // `later` records whether the image may be a newer patch release than this program knows.
     settings.later = release->later;
     settings.containers = {spec.process};
     tempo::FileResult result = tempo::judge_flags(settings);
@@ -181,21 +183,24 @@ Diagnostics unknown_flags_in(const Workload& workload) {
   return warnings;
 }
 
-// The webhook must not quote a mounted file, which the sender may have no right to read. So this
-// returns a hint with a command that shows the cause of a finding. For a new release of Tempo the
-// command is `scan`, which tries the stored workload with that release. Any other change is only in
-// the new manifest, so the user must give the manifest to `check`.
-std::string hint_to_see_cause(const Rollout& rollout, const Workload& before,
-                              const Workload& after) {
-  if (changes_release(before, after)) return "run: " + scan_command_for(rollout, after);
-  ShellCommand get{"kubectl", "-n", rollout.request.namespace_name, "get", "configmap"};
-  // The API server takes any text as a volume's ConfigMap, and kubectl could take that for a flag.
-  for (const std::string& name : after.config_maps())
-    if (kube::is_dns_subdomain(name)) get.add({name});
-  return "run: " + get.add({"-o", "yaml"}).text() + " | tempo-admission check - WORKLOAD.yaml";
+// Returns a hint with a command that shows the cause of a finding. The webhook cannot show the
+// cause itself, because the sender may have no right to read the mounted files. For a new Tempo
+// release, the command is `scan`, which tries the stored workload with that release. Any other
+// change exists only in the new manifest, so the user must pass that manifest to `check`.
+std::string format_diagnosis_hint(const Rollout& rollout, const Workload& before,
+                                  const Workload& after) {
+  if (changes_tempo_release(before, after)) return "run: " + format_scan_command(rollout, after);
+  ShellCommand kubectl_get{"kubectl", "-n", rollout.request.namespace_name, "get", "configmap"};
+  // The API server accepts any string as a volume's ConfigMap name, and kubectl could mistake such
+  // a string for a flag.
+  for (const std::string& name : after.config_map_names())
+    if (kube::is_dns_subdomain(name)) kubectl_get.add({name});
+  return "run: " + kubectl_get.add({"-o", "yaml"}).text() +
+         " | tempo-admission check - WORKLOAD.yaml";
 }
 
-// Returns true if refusing the write would save no healthy pod, so that a warning is enough.
+// Returns true if refusing the write would not protect any healthy pod, so that a warning is
+// enough.
 bool protects_no_pod(const Rollout& rollout, const Change& change,
                      const MountedVerdict& old_verdict) {
   const kube::Object& old_workload = rollout.request.old_object;
@@ -207,7 +212,7 @@ bool protects_no_pod(const Rollout& rollout, const Change& change,
   if (lacks_config_map && !has_ready_pods(old_workload)) return true;
 
   // Running pods keep the files with which they started, so they may be healthy although the stored
-  // files are broken. But once pods fail, or the user rolls back, the write may be the way out.
+  // files are broken. But if pods are failing or the user rolls back, the write may be the repair.
   const bool has_fatal_finding = !old_verdict.fatal_findings.empty();
   const bool would_not_start_again = has_fatal_finding || lacks_config_map;
   return would_not_start_again &&
@@ -215,9 +220,9 @@ bool protects_no_pod(const Rollout& rollout, const Change& change,
 }
 
 // Returns the evidence for a finding that the new pods would not start.
-policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& change,
-                                     const MountedVerdict& old_verdict,
-                                     const MountedVerdict& new_verdict) {
+policy::EvidenceSet start_failure_evidence(const Rollout& rollout, const Change& change,
+                                           const MountedVerdict& old_verdict,
+                                           const MountedVerdict& new_verdict) {
   policy::EvidenceSet evidence{Evidence::workload};
   // A finding with `incomplete` evidence only warns, unless the policy sets `strictUpdates`.
   if (!new_verdict.unread_config_maps.empty()) evidence.add(Evidence::incomplete);
@@ -227,33 +232,36 @@ policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& chang
 
 // Picks at most `max_reasons` findings to show from `reasons`, which is sorted by ConfigMap. Every
 // ConfigMap gets its first reason before any gets a second.
-std::vector<MountedFinding> first_reasons(const std::set<MountedFinding>& reasons) {
-  std::vector<MountedFinding> first;
-  std::vector<MountedFinding> later;
+std::vector<MountedFinding> pick_reasons_to_show(const std::set<MountedFinding>& reasons) {
+  std::vector<MountedFinding> shown_reasons;
+  std::vector<MountedFinding> further_reasons;
   for (const MountedFinding& reason : reasons) {
     const bool is_first_of_config_map =
-        first.empty() || first.back().config_map != reason.config_map;
-    (is_first_of_config_map ? first : later).push_back(reason);
+        shown_reasons.empty() || shown_reasons.back().config_map != reason.config_map;
+    (is_first_of_config_map ? shown_reasons : further_reasons).push_back(reason);
   }
-  first.insert(first.end(), later.begin(), later.end());
-  first.resize(std::min(first.size(), max_reasons));
-  return first;
+  shown_reasons.insert(shown_reasons.end(), further_reasons.begin(), further_reasons.end());
+  shown_reasons.resize(std::min(shown_reasons.size(), max_reasons));
+  return shown_reasons;
 }
 
 // Returns whether an absent ConfigMap is an error. The user may simply apply the ConfigMap next, so
 // the creation of a workload only gets a warning. For an update, the evidence decides.
-bool is_absence_an_error(const Rollout& rollout, const Change& change,
-                         const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
-  policy::EvidenceSet evidence = evidence_against(rollout, change, old_verdict, new_verdict);
+bool is_absent_config_map_an_error(const Rollout& rollout, const Change& change,
+                                   const MountedVerdict& old_verdict,
+                                   const MountedVerdict& new_verdict) {
+  policy::EvidenceSet evidence = start_failure_evidence(rollout, change, old_verdict, new_verdict);
   if (change.before.containers().empty()) evidence.add(Evidence::protects_no_pod);
   return !rollout.only_warns(evidence);
 }
 
 // Reports the mounted ConfigMaps that were not checked.
-void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdict& old_verdict,
-                      const MountedVerdict& new_verdict) {
-  const bool refuses_absence = !new_verdict.absent_config_maps.empty() &&
-                               is_absence_an_error(rollout, change, old_verdict, new_verdict);
+void report_unread_config_maps(Rollout& rollout, const Change& change,
+                               const MountedVerdict& old_verdict,
+                               const MountedVerdict& new_verdict) {
+  const bool refuses_absence =
+      !new_verdict.absent_config_maps.empty() &&
+      is_absent_config_map_an_error(rollout, change, old_verdict, new_verdict);
   for (const auto& [name, reason] : new_verdict.unread_config_maps) {
     const std::string subject = "ConfigMap " + in_quotes(name);
     if (refuses_absence && new_verdict.absent_config_maps.contains(name))
@@ -270,31 +278,33 @@ void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdi
   }
 }
 
-// Words one reason why Tempo would not start. An unknown flag is in the request, and so may be
-// quoted. For a fault in a file, the user gets only its place and the `command` that shows more.
-Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
-                           const std::string& command) {
-  const std::string tempo = after.tag().empty() ? "Tempo" : "Tempo " + after.tag();
-  const Diagnostics flags =
-      reason.code == code::manifest_unknown_flag.code ? unknown_flags_in(after) : Diagnostics();
-  if (!flags.empty())
-    return diagnostic(
-        code::manifest_would_not_start, Position(),
-        "for " + tempo + ", " + flags.front().message + " (" + std::string(reason.code) + ')',
-        flags.front().hint);
-  const std::string way_past = is_newer_field(reason.code)
-                                   ? "if the field is right, suppress that finding by its path, or "
-                                     "lower its severity in the policy; "
-                                   : "";
-  return diagnostic(code::manifest_would_not_start, Position(),
-                    tempo + " would not start with " + reason.format_location() + " because of " +
-                        std::string(reason.code),
-                    "store a file that it loads first; " + way_past + "for the cause, " + command);
+// Describes one reason why Tempo would not start. An unknown flag is quoted, because it is in the
+// request. For an error in a file, the user gets only the location and `diagnosis_hint`.
+Diagnostic describe_start_failure(const MountedFinding& reason, const Workload& after,
+                                  const std::string& diagnosis_hint) {
+  const std::string tempo_name =
+      after.image_version().empty() ? "Tempo" : "Tempo " + after.image_version();
+  const Diagnostics unknown_flags =
+      reason.code == code::manifest_unknown_flag.code ? find_unknown_flags(after) : Diagnostics();
+  if (!unknown_flags.empty())
+    return diagnostic(code::manifest_would_not_start, Position(),
+                      "for " + tempo_name + ", " + unknown_flags.front().message + " (" +
+                          std::string(reason.code) + ')',
+                      unknown_flags.front().hint);
+  const std::string workaround =
+      is_newer_field(reason.code) ? "if the field is right, suppress that finding by its path, or "
+                                    "lower its severity in the policy; "
+                                  : "";
+  return diagnostic(
+      code::manifest_would_not_start, Position(),
+      tempo_name + " would not start with " + reason.format_location() + " because of " +
+          std::string(reason.code),
+      "store a file that it loads first; " + workaround + "for the cause, " + diagnosis_hint);
 }
 
 bool mounts_all_of(const Workload& workload, const std::set<std::string>& config_map_names) {
   return std::ranges::all_of(config_map_names, [&](const std::string& name) {
-    return is_one_of(name, workload.config_maps());
+    return is_one_of(name, workload.config_map_names());
   });
 }
 
@@ -310,18 +320,20 @@ bool adds_or_removes_large_file(const Change& change, const MountedVerdict& old_
 }
 
 // Reports why the new pods would not start with their files, if there is any reason.
-void add_start_failures(Rollout& rollout, const Change& change, const MountedVerdict& old_verdict,
-                        const MountedVerdict& new_verdict) {
+void report_start_failures(Rollout& rollout, const Change& change,
+                           const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
   const Workload& after = *change.after;
-  const std::string command = hint_to_see_cause(rollout, change.before, after);
-  const policy::EvidenceSet evidence = evidence_against(rollout, change, old_verdict, new_verdict);
-  for (const MountedFinding& reason : first_reasons(new_verdict.fatal_findings))
-    rollout.add(pod_template_field, would_not_start(reason, after, command), evidence);
+  const std::string diagnosis_hint = format_diagnosis_hint(rollout, change.before, after);
+  const policy::EvidenceSet evidence =
+      start_failure_evidence(rollout, change, old_verdict, new_verdict);
+  for (const MountedFinding& reason : pick_reasons_to_show(new_verdict.fatal_findings))
+    rollout.add(pod_template_field, describe_start_failure(reason, after, diagnosis_hint),
+                evidence);
 }
 
 // Runs the checks that need the mounted files, and adds their findings to the review. Returns true
 // if all files of the new workload were read, and Tempo would load them.
-bool check_with_files(Rollout& rollout, const Change& change) {
+bool check_with_mounted_files(Rollout& rollout, const Change& change) {
   const Workload& after = *change.after;
   MountedFiles files(rollout);
   MountedVerdict new_verdict = files.judge(after);
@@ -334,9 +346,9 @@ bool check_with_files(Rollout& rollout, const Change& change) {
 
   const MountedVerdict old_verdict =
       change.before.has_same_tempo_containers(after) ? new_verdict : files.judge(change.before);
-  add_unread_files(rollout, change, old_verdict, new_verdict);
+  report_unread_config_maps(rollout, change, old_verdict, new_verdict);
   check_unguarded_files(rollout, files, old_verdict, new_verdict);
-  add_start_failures(rollout, change, old_verdict, new_verdict);
+  report_start_failures(rollout, change, old_verdict, new_verdict);
   if (!downgrades_tempo(change.before, after))
     refuse_failing_probes(rollout, files, old_verdict, new_verdict);
   if (adds_or_removes_large_file(change, old_verdict, new_verdict))
@@ -344,28 +356,28 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   check_losses(rollout, old_verdict, new_verdict, after, files.comparison_budget_and_cache());
 
   // The policy can limit settings such as the retention. A flag that breaks a limit is reported at
-  // once. A file that breaks a limit is not the workload's fault, and only deserves a warning.
+  // once. A violation in a file is not caused by the workload, so it only gets a warning.
   std::set<MountedFinding> limits_broken_by_files =
       check_workload_limits(rollout, old_verdict, new_verdict);
   new_verdict.nonfatal_findings.merge(limits_broken_by_files);
 
-  // A refused creation may also just have to wait for its ConfigMap. But waiting repairs no flag.
-  if (tempo_config_map && unknown_flags_in(after).empty())
+  // A creation may have been refused only because its new ConfigMap is not stored yet. That cannot
+  // be the cause of an unknown flag.
+  if (tempo_config_map && find_unknown_flags(after).empty())
     hint_at_unstored_config_if_creation_refused(rollout, *tempo_config_map);
-  // This reports the warnings that the user has not seen yet.
   report_new_warnings(rollout, files, after, old_verdict, new_verdict);
   return rollout.question.fetched.may_read_config_maps && new_verdict.loads_all_files();
 }
 
-// Warns if the pods newly ask Prometheus to scrape them, while the policy asks the same for their
-// Service. The check is here because the review of a Service sees no pods.
-void check_scrapes(Rollout& rollout) {
+// Warns if the write adds prometheus.io/scrape to the pods while the policy also adds it to their
+// Service. The check is here because the review of a Service cannot see the pods.
+void check_duplicate_scraping(Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
-  const auto asks_for_scrapes = [](const kube::Object& workload) {
+  const auto has_scrape_annotation = [](const kube::Object& workload) {
     return kube::Object(pod_template_of(workload)).annotations().find(kube::scrape_annotation) ==
            "true";
   };
-  if (!asks_for_scrapes(request.object) || asks_for_scrapes(request.old_object) ||
+  if (!has_scrape_annotation(request.object) || has_scrape_annotation(request.old_object) ||
       !policy::is_workload_service_scraped(rollout.policy, request))
     return;
   if (const auto workload = read_workload(rollout, request.object);
@@ -410,11 +422,11 @@ int importance_of(const policy::Finding& finding) {
   return finding.what.code == code::manifest_would_not_start.code ? 1 : 0;
 }
 
-void check_command(Rollout& rollout, const Workload& workload) {
-  const auto has_no_program = [](const Container& container) {
+void check_container_command(Rollout& rollout, const Workload& workload) {
+  const auto has_no_executable = [](const Container& container) {
     return certainly_runs_tempo(container) && container_spec(container).process.has_flag_as_command;
   };
-  if (std::ranges::none_of(workload.containers(), has_no_program)) return;
+  if (std::ranges::none_of(workload.containers(), has_no_executable)) return;
   rollout.add(pod_template_field,
               diagnostic(code::manifest_flag_as_command, Position(),
                          "the command starts with a flag, so new pods have no program to run",
@@ -429,7 +441,7 @@ void check_change(Rollout& rollout, const Change& change) {
   if (!change.after) return rollout.report_object_too_large(pod_template_field, may_lose_traces);
   if (!change.is_comparable && may_lose_traces) rollout.report_possible_loss(pod_template_field);
   const Workload& after = *change.after;
-  const bool loads_all_files = check_with_files(rollout, change);
+  const bool loads_all_files = check_with_mounted_files(rollout, change);
   auto& findings = rollout.decision.findings;
 
   // If the workload must wait for its ConfigMap, all other findings are about the outdated file.
@@ -439,37 +451,37 @@ void check_change(Rollout& rollout, const Change& change) {
     return;
   }
   if (is_strict_dry_run(rollout) && !findings.empty()) {
-    // Flux tries all objects in a dry run before it stores any. Even a sound upgrade then meets the
-    // old ConfigMaps, and can raise many false alarms. One finding is enough.
+    // Flux applies all objects as a dry run before it stores any. Even a valid upgrade is then
+    // checked against the old ConfigMaps, and can raise many false alarms. So only the most
+    // important finding is kept.
     findings = {std::ranges::max(findings, {}, importance_of)};
   } else if (!loads_all_files) {
     // A wrong version label matters only if the image's Tempo might not load the files.
-    check_label(rollout, change.before, after);
+    check_version_label(rollout, change.before, after);
   }
   // Unknown flags do not depend on any file, so a dry run gets all of them too.
-  for (Diagnostic& problem : unknown_flags_in(after))
+  for (Diagnostic& problem : find_unknown_flags(after))
     rollout.add(pod_template_field, std::move(problem));
-  check_command(rollout, after);
+  check_container_command(rollout, after);
 }
 
 }  // namespace
 
-// Returns the names of the ConfigMaps that the webhook must fetch before judge_workload().
 std::vector<std::string> list_workload_config_maps(const Rollout& rollout) {
-  if (!is_of_concern(rollout)) return {};
+  if (!needs_check(rollout)) return {};
   // This shortcut avoids parsing the old workload, which mounts the same ConfigMaps.
   if (checks_restarts(rollout) && keeps_arguments_and_mounts(rollout.request))
-    return read_workload(rollout, rollout.request.object).value_or(Workload()).config_maps();
-  const auto change = change_in(rollout);
+    return read_workload(rollout, rollout.request.object).value_or(Workload()).config_map_names();
+  const auto change = read_workload_change(rollout);
   if (!change || !change->after) return {};
-  std::vector<std::string> names = change->after->config_maps();
-  for (std::string& name : change->before.config_maps()) names.push_back(std::move(name));
+  std::vector<std::string> names = change->after->config_map_names();
+  for (std::string& name : change->before.config_map_names()) names.push_back(std::move(name));
   return names;
 }
 
 void judge_workload(Rollout& rollout) {
-  check_scrapes(rollout);
-  if (const auto change = change_in(rollout)) check_change(rollout, *change);
+  check_duplicate_scraping(rollout);
+  if (const auto change = read_workload_change(rollout)) check_change(rollout, *change);
   check_scaling_down(rollout);
 }
 

@@ -28,7 +28,7 @@ namespace {
 using Flags = std::vector<tempo::Setting>;
 
 // Returns the workload's flags that override this field of tempo.yaml.
-Flags flags_for(std::string_view field, const MountedVerdict& verdict) {
+Flags find_overriding_flags(std::string_view field, const MountedVerdict& verdict) {
   Flags flags;
   for (const policy::Setup& setup : verdict.setups) {
     const tempo::EffectiveConfig config(
@@ -38,10 +38,10 @@ Flags flags_for(std::string_view field, const MountedVerdict& verdict) {
   return flags;
 }
 
-// Words a breach that comes from setting, changing or removing a flag. At least one of `before` and
-// `after` must hold the flag.
-Diagnostic describe_flag_breach(const MountedViolation& violation, const Flags& before,
-                                const Flags& after) {
+// Describes a violation that is caused by setting, changing or removing a flag. At least one of
+// `before` and `after` must contain the flag.
+Diagnostic describe_flag_violation(const MountedViolation& violation, const Flags& before,
+                                   const Flags& after) {
   const policy::BrokenLimit& limit = violation.limit;
   const bool is_removed = after.empty();
   const std::string flag = "the flag -" + std::string((is_removed ? before : after).front().flag);
@@ -55,8 +55,9 @@ Diagnostic describe_flag_breach(const MountedViolation& violation, const Flags& 
   return problem;
 }
 
-// Returns whether a default for all tenants exceeds a limit, and that is more than a warning.
-bool is_refused_default(const MountedViolation& violation) {
+// Returns whether the violation is a default for all tenants that exceeds a limit, and is an error
+// rather than a warning.
+bool is_error_about_defaults(const MountedViolation& violation) {
   return violation.finding.code == code::configmap_defaults_above_limit.code &&
          !violation.evidence.has(policy::Evidence::advice);
 }
@@ -81,48 +82,49 @@ Diagnostic describe_raised_default(const MountedViolation& violation) {
 }
 
 // Returns whether the decision already has a finding with this message that is at least as strict.
-bool was_reported(const policy::Finding& finding, const policy::Decision& decision) {
+bool is_already_reported(const policy::Finding& finding, const policy::Decision& decision) {
   return std::ranges::any_of(decision.findings, [&](const policy::Finding& earlier) {
     return earlier.what.message == finding.what.message && earlier.mode >= finding.mode &&
            earlier.what.severity >= finding.what.severity;
   });
 }
 
-// Reports a breach. The breach can refuse the update of a workload, but only warns at a creation.
-// An upgrade to Tempo 3 creates workloads, and refusing them would leave the upgrade half applied.
-void report_breach(Rollout& rollout, const MountedViolation& violation, Diagnostic problem) {
+// Reports a violation. It can refuse the update of a workload, but is only a warning for a
+// creation. An upgrade to Tempo 3 creates workloads, and refusing them would leave the upgrade half
+// applied.
+void report_violation(Rollout& rollout, const MountedViolation& violation, Diagnostic problem) {
   policy::Finding finding{
       .mode = violation.finding.mode, .what = std::move(problem), .evidence = violation.evidence};
   finding.evidence.add(rollout.request.old_object.present() ? policy::Evidence::workload
                                                             : policy::Evidence::advice);
-  // The evidence is the set of facts that decides between a refusal and a warning. weigh() makes
-  // that decision now, because was_reported() compares the resulting mode and severity.
+  // weigh() sets the final mode and severity from the evidence. It is called early here, because
+  // is_already_reported() compares both.
   rollout.collector().weigh(finding);
   // One flag may break a limit for many tenants. Repeating the finding would reveal their number to
   // a sender who may have no right to read the files.
-  if (!was_reported(finding, rollout.decision)) rollout.add(pod_template_field, std::move(finding));
+  if (!is_already_reported(finding, rollout.decision))
+    rollout.add(pod_template_field, std::move(finding));
 }
 
 }  // namespace
 
-// Reports each new breach that the workload causes. Returns the other new breaches: a mounted file
-// causes them, so the caller only warns of them.
 std::set<MountedFinding> check_workload_limits(Rollout& rollout, const MountedVerdict& old_verdict,
                                                const MountedVerdict& new_verdict) {
-  // Two breaches have the same identity if their limit, tenant and value are equal.
+  // Two violations have the same identity if their limit, tenant and value are equal.
   std::set<std::string_view> old_identities;
   for (const MountedViolation& violation : old_verdict.violations)
     old_identities.insert(violation.identity);
   std::set<MountedFinding> caused_by_files;
   for (const MountedViolation& violation : new_verdict.violations) {
     if (old_identities.contains(violation.identity)) continue;
-    const Flags before = flags_for(violation.limit.field, old_verdict);
-    const Flags after = flags_for(violation.limit.field, new_verdict);
-    // The cause of a new breach is a changed flag, else a new image or variable, else a file.
+    const Flags before = find_overriding_flags(violation.limit.field, old_verdict);
+    const Flags after = find_overriding_flags(violation.limit.field, new_verdict);
+    // A new violation is blamed on a changed flag if there is one, then on a new image or variable,
+    // and otherwise on a mounted file.
     if (!std::ranges::equal(before, after, &tempo::Setting::is_same))
-      report_breach(rollout, violation, describe_flag_breach(violation, before, after));
-    else if (is_refused_default(violation) && keeps_working_config(old_verdict, new_verdict))
-      report_breach(rollout, violation, describe_raised_default(violation));
+      report_violation(rollout, violation, describe_flag_violation(violation, before, after));
+    else if (is_error_about_defaults(violation) && keeps_working_config(old_verdict, new_verdict))
+      report_violation(rollout, violation, describe_raised_default(violation));
     else if (!violation.finding.config_map.empty())
       caused_by_files.insert(violation.finding);
   }

@@ -9,12 +9,11 @@
 
 namespace tempo_admission::admission {
 
-// Finds the limits that are newly broken. The two verdicts are the results of checking the old and
-// the new workload with their mounted files.
+// Finds the limits that the write newly violates. The two verdicts are the results of checking the
+// old and the new workload with their mounted files.
 //
-// If the workload's flags or image break a limit, the finding is added to `rollout`. If a mounted
-// file breaks a limit, the workload is not at fault. Such findings are only returned, so that the
-// caller can warn of them.
+// A violation that the workload's flags or image cause is added to `rollout`. A violation that a
+// mounted file causes is only returned, so that the caller can report it as a warning.
 [[nodiscard]] std::set<MountedFinding> check_workload_limits(Rollout& rollout,
                                                              const MountedVerdict& old_verdict,
                                                              const MountedVerdict& new_verdict);

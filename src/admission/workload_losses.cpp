@@ -32,11 +32,11 @@
 namespace tempo_admission::admission {
 namespace {
 
-// Returns the pod's ConfigMap names, flags and variables as one text. A user can confirm an
-// intended loss with a digest of this text. The flag -target is left out, so that one confirmation
-// serves all components of a Helm release.
-std::string settings_of_pod(const Workload& workload) {
-  std::string text = joined(workload.config_maps());
+// Returns the pod's ConfigMap names, flags and variables as one string. A user can confirm an
+// intended loss with a digest of this string. The flag -target is left out, so that one
+// confirmation covers all components of a Helm release.
+std::string serialize_pod_settings(const Workload& workload) {
+  std::string text = joined(workload.config_map_names());
   for (const discovery::Container& container : workload.containers()) {
     for (const std::string& argument : container_spec(container).process.arguments)
       if (go_flag_name(argument) != "target") text += '\n' + argument;
@@ -49,11 +49,11 @@ std::string settings_of_pod(const Workload& workload) {
 // Warns of an upgrade that stops halfway: the tempo.yaml for Tempo 3 is stored, but the workload is
 // refused. The compactor of Tempo 2 then keeps running. It looks for the retention in another field
 // than Tempo 3 does, and so may delete traces early.
-void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& old_verdict,
-                           const MountedVerdict& new_verdict, policy::SharedWork work) {
+void warn_about_old_compactor(Rollout& rollout, const MountedVerdict& old_verdict,
+                              const MountedVerdict& new_verdict, policy::SharedWork work) {
   const bool ran_tempo_before = old_verdict.runs_tempo();
-  // The compactor may be another workload, so its setup is made up here. The old verdict has the
-  // right combination: the old version of Tempo with the file that is stored now.
+  // The compactor may be a different workload, so its `Setup` is constructed here. The old verdict
+  // has the right combination: the old version of Tempo with the file that is stored now.
   policy::Setup compactor_setup = (ran_tempo_before ? old_verdict : new_verdict).setups.front();
   if (!ran_tempo_before) {
     // A created workload has no old version. If it runs Tempo 3, assume an upgrade from 2.10.
@@ -69,7 +69,7 @@ void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& old_verdict,
     return finding.what.detail == Detail::unread_retention;
   };
   if (std::ranges::any_of(rollout.decision.findings, is_same_warning)) return;
-  // There may be no compactor. The hint goes on: "roll back or finish the upgrade, ...".
+  // There may be no compactor, so the hint becomes "if one runs, roll back or finish the upgrade".
   warning->hint.insert(0, "if one runs, ");
   rollout.add(pod_template_field, *std::move(warning), {policy::Evidence::advice});
 }
@@ -87,12 +87,12 @@ void check_losses(Rollout& rollout, const MountedVerdict& old_verdict,
     const policy::WorkloadChange change{
         .before = before.empty() ? nullptr : &before[std::min(i, before.size() - 1)],
         .after = after[i],
-        .pod = settings_of_pod(workload)};
+        .pod_settings = serialize_pod_settings(workload)};
     for (policy::Loss& loss : find_workload_losses(rollout.policy, rollout.question, change, work))
       rollout.add(pod_template_field, std::move(loss.finding), loss.handling);
   }
   if (rollout.is_refused() && !after.empty())
-    warn_of_old_compactor(rollout, old_verdict, new_verdict, work);
+    warn_about_old_compactor(rollout, old_verdict, new_verdict, work);
 }
 
 }  // namespace tempo_admission::admission

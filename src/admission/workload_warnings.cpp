@@ -1,9 +1,9 @@
-// Warns whoever writes a workload of non-fatal mistakes in its mounted files, such as a receiver
+// Warns the writer of a workload about non-fatal mistakes in its mounted files, such as a receiver
 // that no other pod can reach. One `helm upgrade` writes the ConfigMaps and then many workloads
-// that share them, yet the user should read each warning only once. So a workload reports a finding
+// that share them, yet the user should see each warning only once. So a workload reports a finding
 // only if:
 //   1. the finding may be new with this write,
-//   2. the workload speaks for its whole Helm release, or its own pod is the cause, and
+//   2. the workload represents its whole Helm release, or its own pod is the cause, and
 //   3. the review of the ConfigMap has not reported the finding.
 // The webhook remembers no earlier review, so it must infer all three.
 //
@@ -51,17 +51,18 @@
 namespace tempo_admission::admission {
 namespace {
 
-// Returns whether the workload receives spans. Every release has one such workload, usually the
-// distributor, so it gives the warnings that all components would otherwise repeat.
-bool speaks_for_release(const Workload& workload) {
+// Returns whether this workload reports the warnings that all components of its release would
+// otherwise repeat. That is the workload that receives spans, usually the distributor, because
+// every release has one.
+bool represents_release(const Workload& workload) {
   return std::ranges::any_of(workload.containers(), [](const discovery::Container& container) {
     return is_one_of(container.reader.process.value_of("target"),
                      {"", "all", "distributor", "scalable-single-binary"});
   });
 }
 
-// Returns whether the container's probes look as a chart makes them for all components: the
-// container belongs to a release, no flag moves its HTTP port, and it declares every probed port.
+// Returns whether the container has the probes that a chart generates for all components: the
+// container belongs to a release, no flag changes its HTTP port, and it declares every probed port.
 bool has_standard_probes(const discovery::Container& container) {
   const TempoContainer& process = container.reader.process;
   return !container.release.empty() && !process.may_set(tempo::http_port_flag) &&
@@ -74,15 +75,16 @@ bool is_default_above_limit(const MountedFinding& finding) {
   return finding.code == code::configmap_defaults_above_limit.code;
 }
 
-// Findings are compared by their kind: the code, and the case within that code. Their places would
-// not do, because any edit may shift a line or change the hash in a ConfigMap's name.
+// Findings are compared by their kind: the code, and the case within that code. Locations are not
+// compared, because any edit may shift a line or change the hash in a ConfigMap's name.
 using FindingKind = std::pair<std::string_view, Detail>;
 
 FindingKind kind_of(const MountedFinding& finding) {
   return {finding.code, finding.detail};
 }
 
-std::ptrdiff_t count_of_same_kind(const MountedFinding& finding, const MountedVerdict& verdict) {
+std::ptrdiff_t count_findings_of_same_kind(const MountedFinding& finding,
+                                           const MountedVerdict& verdict) {
   return std::ranges::count_if(verdict.nonfatal_findings, [&](const MountedFinding& other) {
     return kind_of(other) == kind_of(finding);
   });
@@ -93,17 +95,19 @@ bool have_same_arguments(const policy::Setup& before, const policy::Setup& after
                             &TempoContainer::arguments);
 }
 
-// A ConfigMap that was created minutes ago, and never updated, belongs to a first install.
-bool is_just_created(const kube::Object& config_map, const policy::Question& question) {
-  constexpr std::chrono::minutes longest_install{10};
+// Returns whether the ConfigMap was created in the last few minutes and never updated, which
+// indicates a first install.
+bool is_newly_created(const kube::Object& config_map, const policy::Question& question) {
+  constexpr std::chrono::minutes max_install_duration{10};
   const auto created = parse_rfc3339(config_map.metadata()["creationTimestamp"].string_or_empty());
-  return created && question.now && *question.now - *created < longest_install &&
+  return created && question.now && *question.now - *created < max_install_duration &&
          kube::last_write_time_of(config_map, {"data"}) <= created;
 }
 
 // Replays the review of the ConfigMap's creation, and returns the codes that it reports. `fetched`
-// has the other ConfigMaps that the replay may read. A finding that holds only for some versions of
-// Tempo does not count: such a warning is left to the workload, whose image tells the version.
+// has the other ConfigMaps that the replay may read. Findings that apply only to some Tempo
+// versions are omitted, because they are left to the review of the workload, whose image shows the
+// version.
 std::set<std::string, std::less<>> replay_config_map_review(const Rollout& rollout,
                                                             const kube::Object& config_map,
                                                             const policy::Fetched& fetched) {
@@ -118,10 +122,10 @@ std::set<std::string, std::less<>> replay_config_map_review(const Rollout& rollo
 }
 
 // Decides which findings this workload reports, so that a release gives each warning once.
-class ReleaseWarnings {
+class ReleaseWarningFilter {
  public:
-  ReleaseWarnings(const Rollout& rollout, MountedFiles& files, const Workload& workload,
-                  const MountedVerdict& old_verdict, const MountedVerdict& new_verdict)
+  ReleaseWarningFilter(const Rollout& rollout, MountedFiles& files, const Workload& workload,
+                       const MountedVerdict& old_verdict, const MountedVerdict& new_verdict)
       : rollout_(rollout),
         files_(files),
         workload_(workload),
@@ -130,7 +134,7 @@ class ReleaseWarnings {
 
   [[nodiscard]] bool should_report(const MountedFinding& finding) {
     return may_be_new(finding) &&
-           (speaks_for_release(workload_) || is_caused_by_own_pod(finding)) &&
+           (represents_release(workload_) || is_caused_by_own_pod(finding)) &&
            !was_reported_for_config_map(finding);
   }
 
@@ -140,12 +144,12 @@ class ReleaseWarnings {
   [[nodiscard]] bool is_first_install() {
     const std::string& config_map_name = new_verdict_.tempo_config_map_name;
     const auto config_map = files_.read_config_map(config_map_name);
-    return config_map && is_just_created(*config_map, rollout_.question);
+    return config_map && is_newly_created(*config_map, rollout_.question);
   }
 
   // Returns whether the pods restart for a new tempo.yaml, whose checksum charts put on the pod
   // template. A dry run does not count, because it has not stored the new file.
-  [[nodiscard]] bool rolls_for_new_file() const {
+  [[nodiscard]] bool restarts_for_new_config() const {
     const ChecksumChange checksum = read_checksum_change(rollout_.request);
     return checksum.after != checksum.before && !rollout_.request.dry_run;
   }
@@ -153,14 +157,16 @@ class ReleaseWarnings {
   [[nodiscard]] bool keeps_tempo_yaml() const {
     const bool mounts_same_config_map =
         old_verdict_.tempo_config_map_name == new_verdict_.tempo_config_map_name;
-    return !rolls_for_new_file() && mounts_same_config_map;
+    return !restarts_for_new_config() && mounts_same_config_map;
   }
 
   [[nodiscard]] bool occurs_more_often_now(const MountedFinding& finding) const {
-    return count_of_same_kind(finding, new_verdict_) > count_of_same_kind(finding, old_verdict_);
+    return count_findings_of_same_kind(finding, new_verdict_) >
+           count_findings_of_same_kind(finding, old_verdict_);
   }
 
-  // Returns whether ready pods have started with the same file and the same finding.
+  // Returns whether the current pods became ready with the same file and the same finding, which
+  // shows that the finding is a false alarm.
   [[nodiscard]] bool is_disproved_by_ready_pods(const MountedFinding& finding) const {
     const kube::Object& stored_workload = rollout_.request.old_object;
     const auto config_map = files_.read_config_map(finding.config_map);
@@ -172,7 +178,7 @@ class ReleaseWarnings {
   // so both verdicts use the current file. A new mistake in that file therefore looks old.
   [[nodiscard]] bool may_be_new(const MountedFinding& finding) const {
     // The new file may have caused an outage, which is worth the risk of repeating a warning.
-    if (rolls_for_new_file() && find_finding(finding.code)->may_disrupt) return true;
+    if (restarts_for_new_config() && find_finding(finding.code)->may_disrupt) return true;
 
     // The running pods may have started with an earlier tempo.yaml, whose directories were
     // writable. So any update can cause the outage, even if both verdicts have the finding.
@@ -184,7 +190,7 @@ class ReleaseWarnings {
     const bool is_old_verdict_incomplete = !old_verdict_.fatal_findings.empty();
     if (is_old_verdict_incomplete) {
       // An upgrade can raise the built-in defaults, so a broken limit still gets its warning.
-      const bool looks_like_upgrade = rolls_for_new_file();
+      const bool looks_like_upgrade = restarts_for_new_config();
       return looks_like_upgrade && is_default_above_limit(finding);
     }
 
@@ -194,10 +200,10 @@ class ReleaseWarnings {
     return occurs_more_often_now(finding);
   }
 
-  // Returns whether the finding is particular to this workload, so that the review of the
-  // distributor cannot be relied on to report it.
+  // Returns whether the finding is specific to this workload, so that the review of the distributor
+  // may not report it.
   [[nodiscard]] bool is_caused_by_own_pod(const MountedFinding& finding) {
-    // If standard probes fail, the distributor's probes fail too.
+    // If a chart's standard probes fail, the distributor's fail too, and its review reports them.
     if (is_probe_that_must_fail(finding.detail))
       return !std::ranges::all_of(workload_.containers(), has_standard_probes);
     if (find_finding(finding.code)->is_about_pod) return true;
@@ -207,8 +213,9 @@ class ReleaseWarnings {
                              : is_caused_by_pod_edit(finding);
   }
 
-  // A component that joins a running release may lack the flag -config.expand-env that the others
-  // have. In a first install, the distributor is created too, and warns of that flag for all.
+  // Returns whether the finding is that a component added to a running release lacks the flag
+  // -config.expand-env. In a first install, the distributor is created too, and reports the missing
+  // flag for all components.
   [[nodiscard]] bool is_caused_by_added_component(const MountedFinding& finding) {
     return finding.code == code::config_unexpanded_env.code && !is_first_install();
   }
@@ -225,12 +232,13 @@ class ReleaseWarnings {
     };
     if (std::ranges::any_of(workload_.containers(), has_release)) return false;
 
-    // The workload stands alone. If its tempo.yaml is unchanged, the edit of the pod is to blame.
+    // The workload is not part of a release. If its tempo.yaml is unchanged, the pod edit is the
+    // cause.
     return keeps_tempo_yaml();
   }
 
-  // Returns whether the review of the finding's ConfigMap has reported the same code. For most
-  // codes, one cached replay of that ConfigMap by itself gives the answer.
+  // Returns whether the review of the finding's ConfigMap has already reported the same code. For
+  // most codes, that review is replayed once, without other ConfigMaps, and its codes are cached.
   [[nodiscard]] bool was_reported_for_config_map(const MountedFinding& finding) {
     if (is_default_above_limit(finding)) return was_default_above_limit_reported(finding);
     const auto [codes, is_first] = codes_by_config_map_.try_emplace(finding.config_map);
@@ -239,8 +247,8 @@ class ReleaseWarnings {
     return codes->second.contains(finding.code);
   }
 
-  // A limit may hold only for Tempos with a certain ConfigMap, such as "team-overrides". The review
-  // of tempo.yaml fetches that ConfigMap, so this replay gets the fetched ConfigMaps too.
+  // A limit may apply only to installations with a certain ConfigMap, such as "team-overrides". The
+  // review of tempo.yaml fetches that ConfigMap, so this replay gets the fetched ConfigMaps too.
   [[nodiscard]] bool was_default_above_limit_reported(const MountedFinding& finding) {
     policy::Fetched seen_by_review = rollout_.question.fetched;
     // A new workload's ConfigMaps may have been created in any order. To miss no warning, assume
@@ -261,7 +269,7 @@ class ReleaseWarnings {
   std::map<std::string, std::set<std::string, std::less<>>> codes_by_config_map_;
 };
 
-std::string hint_for(const Rollout& rollout, const MountedFinding& finding) {
+std::string choose_hint(const Rollout& rollout, const MountedFinding& finding) {
   if (const auto advice = policy::advice_for(finding.detail); !advice.empty())
     return std::string(advice);
   if (finding.code == code::config_unexpanded_env.code)
@@ -273,13 +281,13 @@ std::string hint_for(const Rollout& rollout, const MountedFinding& finding) {
   return "run: " + policy::scan_command(rollout.request.namespace_name).text();
 }
 
-policy::Finding warning_of(const Rollout& rollout, const MountedFinding& finding) {
+policy::Finding make_warning(const Rollout& rollout, const MountedFinding& finding) {
   const bool is_in_file = !find_finding(finding.code)->is_about_container;
   const std::string message = (is_in_file ? "in " + finding.format_location() + ": " : "") +
                               std::string(finding.description);
   return {.mode = finding.mode,
           .what = diagnostic(*find_finding(finding.code), Position(), message,
-                             hint_for(rollout, finding)),
+                             choose_hint(rollout, finding)),
           .evidence = {policy::Evidence::advice}};
 }
 
@@ -288,12 +296,11 @@ policy::Finding warning_of(const Rollout& rollout, const MountedFinding& finding
 void report_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
                          const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
   if (rollout.is_refused()) return;
-  ReleaseWarnings warnings(rollout, files, workload, old_verdict, new_verdict);
+  ReleaseWarningFilter filter(rollout, files, workload, old_verdict, new_verdict);
   std::set<std::pair<FindingKind, policy::Mode>> seen_kinds;
   for (const MountedFinding& finding : new_verdict.nonfatal_findings)
-    if (seen_kinds.emplace(kind_of(finding), finding.mode).second &&
-        warnings.should_report(finding))
-      rollout.add(pod_template_field, warning_of(rollout, finding));
+    if (seen_kinds.emplace(kind_of(finding), finding.mode).second && filter.should_report(finding))
+      rollout.add(pod_template_field, make_warning(rollout, finding));
 }
 
 }  // namespace tempo_admission::admission

@@ -8,7 +8,7 @@
 
 namespace tempo_admission::admission {
 
-// Adds a warning to `rollout` for each non-fatal mistake that the user has not been told of yet.
+// Adds a warning to `rollout` for each non-fatal mistake that the user has not seen reported yet.
 // Adds nothing if the write of `workload` is refused.
 //   - `rollout` is the admission review in progress, and collects the warnings.
 //   - `files` reads and caches the mounted ConfigMaps. They are checked again to learn which
