@@ -1,5 +1,5 @@
-// This file answers what a policy assumes about Tempo. Most answers come from `texts`, the policy's
-// rules for the files in ConfigMaps, such as tempo.yaml and the per-tenant overrides.
+// Most of a policy's assumptions about Tempo come from `Model::texts`, the policy's rules for files
+// such as tempo.yaml and the per-tenant overrides.
 #include "tempo_admission/policy/assumptions.hpp"
 
 #include <algorithm>
@@ -25,10 +25,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns the version of Tempo for which each applicable rule checks tempo.yaml. A version can come
-// from the command line (`terms`), from the policy, or from Tempo's image (`setup`). `config_map`
-// has the name and labels that a chart will give to the file's ConfigMap, and only selects the
-// rules.
+// A version can come from the command line (`terms`), from the policy, or from Tempo's image
+// (`setup`). `config_map` is only used to select the rules.
 std::vector<ChosenVersion> choose_config_versions(const Policy& policy, const Setup& setup,
                                                   const Terms& terms,
                                                   const kube::PlannedObject& config_map,
@@ -38,9 +36,9 @@ std::vector<ChosenVersion> choose_config_versions(const Policy& policy, const Se
   // choose_version() can also read the version label of an existing ConfigMap, but there is none.
   const kube::Object no_object = kube::Object();
   std::vector<ChosenVersion> choices;
-  for (const std::size_t rule :
+  for (const std::size_t rule_index :
        find_rules_for_planned_object(model, TextFormat::config, config_map, namespace_name))
-    choices.push_back(choose_version(facts, model.texts[rule], no_object));
+    choices.push_back(choose_version(facts, model.texts[rule_index], no_object));
   // If no rule applies, an empty rule leaves the choice to the other sources.
   if (choices.empty()) choices.push_back(choose_version(facts, TextRule(), no_object));
   return choices;
@@ -50,7 +48,6 @@ std::optional<bool> expands_env(const Policy& policy, const Setup& setup, const 
   return expands_env(policy.model(), setup, terms);
 }
 
-// Returns whether some rule requires the tenant "*" in the overrides.
 bool requires_wildcard_tenant(const Policy& policy) {
   return std::ranges::any_of(policy.model().texts, [](const TextRule& rule) {
     return rule.format == TextFormat::overrides && rule.mode != Mode::off &&
@@ -68,11 +65,11 @@ std::vector<std::string> list_primary_data_keys(const Policy& policy, TextFormat
 
 std::vector<std::string> list_present_data_keys(const Policy& policy, TextFormat format,
                                                 const kube::Object& config_map) {
-  const auto is_held = [&](const std::string& key) { return config_map.data().contains(key); };
+  const auto is_present = [&](const std::string& key) { return config_map.data().contains(key); };
   std::vector<std::string> keys;
   for (const TextRule& rule : policy.model().texts) {
     if (rule.format != format || rule.mode == Mode::off) continue;
-    if (const auto key = std::ranges::find_if(rule.keys, is_held); key != rule.keys.end())
+    if (const auto key = std::ranges::find_if(rule.keys, is_present); key != rule.keys.end())
       keys.push_back(*key);
   }
   return keys;

@@ -1,9 +1,10 @@
-// This file finds the traces that a change of a whole installation loses. For example, the command
-// `check --base` asks whether a pull request shortens a retention or names another bucket.
+// Finds the traces that a change of a whole installation would lose. For example, the command
+// `check --base` uses this to detect that a pull request shortens a retention or changes the
+// bucket.
 //
 // A Change has two setups, which describe the files and flags that Tempo runs with before and
 // after. Each harmful difference is a LossCause, and the causes become findings (Loss). A cause is
-// uncertain if one of its values is in doubt; the member `missing` then says why.
+// uncertain if one of its values is unknown. Its member `missing` then gives the reason.
 #include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/loss.hpp"
@@ -30,18 +31,18 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Adjusts the new state of a Tempo that moves to another namespace. Its PersistentVolumeClaims stay
-// behind, so a claim of the same name is another volume. The data of an object store that the chart
-// bundles with Tempo (MinIO) stays behind too.
-void leave_claims_behind(RetentionAndStorage& state) {
+// Adjusts the new state of an installation that moves to another namespace. PersistentVolumeClaims
+// do not move, so a claim of the same name is a different volume. The data of an object store that
+// the chart bundles with Tempo (MinIO) does not move either.
+void apply_namespace_move(RetentionAndStorage& state) {
   if (!state.volume.text.empty()) state.volume.text += " in another namespace";
   state.bundled_store.clear();
 }
 
-// Marks the causes about tenants that the change onboards. Such a tenant had neither overrides nor
-// a way to write, so it probably has no traces to lose.
-void mark_onboarded(const Change& change, const RetentionAndStorage& old_state,
-                    std::vector<LossCause>& causes) {
+// Marks the causes about tenants that the change adds. Such a tenant had no overrides and could not
+// send spans, so it probably has no traces to lose.
+void mark_new_tenant_causes(const Change& change, const RetentionAndStorage& old_state,
+                            std::vector<LossCause>& causes) {
   const auto had_overrides = [&](std::string_view tenant) {
     return old_state.find_tenant_block(tenant) != nullptr;
   };
@@ -51,20 +52,22 @@ void mark_onboarded(const Change& change, const RetentionAndStorage& old_state,
 }
 
 // Compares the retention and storage of the two setups. The causes point into both states.
-std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& before,
-                                 const ParsedSetup& after, const RetentionAndStorage& old_state,
-                                 const RetentionAndStorage& new_state) {
-  // A newly unreadable file is an error of this change, and running pods keep their old settings. A
-  // file that stays unreadable must not hide what the other file loses.
+std::vector<LossCause> find_causes_of_change(const Change& change, const ParsedSetup& before,
+                                             const ParsedSetup& after,
+                                             const RetentionAndStorage& old_state,
+                                             const RetentionAndStorage& new_state) {
+  // A file that becomes unreadable is reported as an error, and running pods keep their old
+  // settings. If a file was unreadable already, the comparison continues, so that losses in the
+  // other file are still found.
   if (after.is_less_readable_than(before)) return {};
   std::vector<LossCause> causes = find_loss_causes(old_state, new_state, change.namespace_name);
-  mark_onboarded(change, old_state, causes);
+  mark_new_tenant_causes(change, old_state, causes);
   return causes;
 }
 
-// Tempo may refuse to load a readable file, for example because of one invalid value. Such a file
-// loses no traces yet, so the causes are downgraded to uncertain. But a policy that blocks losses
-// must block them now: the later repair is compared with the invalid file, and shows no loss.
+// Makes the causes uncertain if Tempo would refuse the new files, for example because of one
+// invalid value. Such files cannot lose traces yet. But if the policy refuses losses, the causes
+// stay certain, because the later fix will be compared with the invalid file and show no loss.
 void downgrade_if_files_are_refused(const Change& change, const Model& model,
                                     const ParsedSetup& after, std::vector<LossCause>& causes) {
   // The preview of a Tempo upgrade assumes that the user will repair the files for the new version.
@@ -74,16 +77,16 @@ void downgrade_if_files_are_refused(const Change& change, const Model& model,
 
 // Returns whether the change breaks a file, and the calling command does not report such errors.
 // The user then needs a warning, because an unreadable or invalid file may conceal a loss.
-bool breaks_files_unnoticed(const Change& change, const ParsedSetup& before,
-                            const ParsedSetup& after) {
+bool has_unreported_file_errors(const Change& change, const ParsedSetup& before,
+                                const ParsedSetup& after) {
   return change.hides_errors && after.is_broken() && !before.is_broken();
 }
 
-// Returns an uncertain cause that asks the user to check the tenants' retentions by hand. The kind
-// `unseen_overrides` selects that advice, and is used whichever file is broken.
-LossCause cause_for_broken_files() {
-  static const Setting unread{.missing = std::string(unloadable_file_reason)};
-  return cause_for_unknown_setting(LossCause::Kind::unseen_overrides, unread);
+// Returns an uncertain cause whose hint advises checking the tenants' retentions by hand. The kind
+// `unseen_overrides` selects that hint, so it is used even if the broken file is tempo.yaml.
+LossCause make_broken_files_cause() {
+  static const Setting unknown_setting{.missing = std::string(unloadable_file_reason)};
+  return cause_for_unknown_setting(LossCause::Kind::unseen_overrides, unknown_setting);
 }
 
 // A pull request should show every finding that the user must confirm to get the change past the
@@ -129,7 +132,7 @@ class ComparisonWithoutEnv {
   RetentionAndStorage new_state_;
 };
 
-// Returns whether some container spells out the value of an environment variable. Otherwise the
+// Returns whether some container has an environment variable with a literal value. Otherwise the
 // setups know no more values than the webhook, and ComparisonWithoutEnv is not needed.
 bool has_literal_env_values(const Change& change) {
   const auto has_literal_values = [](const TempoContainer& container) {
@@ -139,21 +142,21 @@ bool has_literal_env_values(const Change& change) {
          std::ranges::any_of(change.after.containers, has_literal_values);
 }
 
-void only_warn_if_exempt(const Policy& policy, std::string_view namespace_name,
-                         std::vector<Loss>& losses) {
+void lower_to_warn_if_exempt(const Policy& policy, std::string_view namespace_name,
+                             std::vector<Loss>& losses) {
   if (namespace_name.empty() || !exempts_namespace(policy, namespace_name)) return;
   for (Loss& loss : losses) loss.finding.mode = under_ceiling(loss.finding.mode, Mode::warn);
 }
 
-// Removes credentials from the texts that the user will see.
+// Removes credentials from the strings that the user will see.
 void redact_loss(Loss& loss) {
   tempo::redact(loss.finding.what.message);
   tempo::redact(loss.finding.what.hint);
   tempo::redact(loss.finding.confirmation);
 }
 
-// A retention in doubt may still have a likely length, such as a chart's default of 48h. Returns
-// whether both retentions of an uncertain cause have such a length, and the length does not fall.
+// An uncertain retention may still have a likely length, such as a chart's default of 48h. Returns
+// whether both retentions of the cause have such a length, and the new one is not shorter.
 bool likely_keeps_retention(const LossCause& cause) {
   if (cause.kind != LossCause::Kind::retention) return false;
   // The length is in `number`, which is 0 if there is none. A ${VARIABLE} is in `text`.
@@ -166,13 +169,13 @@ bool likely_keeps_retention(const LossCause& cause) {
 
 }  // namespace
 
-// Returns a finding for each certain or possible loss of the change.
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const Model& model = in_namespace(policy, change.namespace_name).model();
   if (model.loss_mode == Mode::off) return {};
-  const ParsedSetup before(model, change.before, ParsedSetup::Is::running,
+  const ParsedSetup before(model, change.before, ParsedSetup::Stage::running,
                            {.effort = change.effort});
-  const ParsedSetup after(model, change.after, ParsedSetup::Is::planned, {.effort = change.effort});
+  const ParsedSetup after(model, change.after, ParsedSetup::Stage::planned,
+                          {.effort = change.effort});
   const ChangeContext context{.namespace_name = change.namespace_name,
                               .writer = change.writer,
                               .now = change.now,
@@ -181,38 +184,40 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   if (before.is_too_large() || after.is_too_large())
     return build_loss_findings(model, context, {cause_for_oversized_files()});
 
-  const RetentionAndStorage old_state = before.state();
-  RetentionAndStorage new_state = after.state();
-  if (change.changes_namespace) leave_claims_behind(new_state);
-  std::vector<LossCause> causes = causes_of(change, before, after, old_state, new_state);
+  const RetentionAndStorage old_state = before.retention_and_storage();
+  RetentionAndStorage new_state = after.retention_and_storage();
+  if (change.changes_namespace) apply_namespace_move(new_state);
+  std::vector<LossCause> causes =
+      find_causes_of_change(change, before, after, old_state, new_state);
   std::optional<ComparisonWithoutEnv> without_env;  // This must outlive the use of `causes`.
   if (has_literal_env_values(change) && !after.is_unreadable())
     without_env.emplace(change, before, after).add_to(causes);
   downgrade_if_files_are_refused(change, model, after, causes);
-  if (causes.empty() && breaks_files_unnoticed(change, before, after))
-    causes.push_back(cause_for_broken_files());
+  if (causes.empty() && has_unreported_file_errors(change, before, after))
+    causes.push_back(make_broken_files_cause());
 
   std::vector<Loss> losses = build_loss_findings(model, context, std::move(causes));
-  only_warn_if_exempt(policy, change.namespace_name, losses);
+  lower_to_warn_if_exempt(policy, change.namespace_name, losses);
   for (Loss& loss : losses) {
-    // `text` is the source text in which the finding's position lies.
+    // `text` is the file that the finding's position refers to.
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);
     redact_loss(loss);
   }
   return losses;
 }
 
-// Returns the finding change/not-known with the caller's message and hint. It is for a change that
-// cannot be compared at all, such as an upgrade to an unknown chart.
+// The finding has the code change/not-known. It is for a change that cannot be compared at all,
+// such as an upgrade to an unknown chart.
 std::optional<Loss> make_uncertain_loss(const Policy& policy, std::string_view namespace_name,
                                         std::optional<std::chrono::sys_seconds> now,
                                         std::string message, std::string hint) {
   const Model& model = in_namespace(policy, namespace_name).model();
   if (model.loss_mode == Mode::off) return std::nullopt;
-  // A made-up cause goes through build_loss_findings(), so that the user can confirm this finding
-  // like any other loss. The kind `storage` fits, because it needs no tenant and no retention.
-  const Setting unknown{.missing = "nothing is known"};
-  const LossCause cause = cause_for_unknown_setting(LossCause::Kind::storage, unknown);
+  // A synthetic cause is passed through build_loss_findings(), so that the user can confirm this
+  // finding like any other loss. The kind `storage` is used because it needs no tenant or
+  // retention.
+  const Setting unknown_setting{.missing = "nothing is known"};
+  const LossCause cause = cause_for_unknown_setting(LossCause::Kind::storage, unknown_setting);
   Loss loss = build_loss_findings(
                   model, {.namespace_name = namespace_name, .writer = {}, .now = now}, {cause})
                   .front();
@@ -225,8 +230,8 @@ std::optional<Loss> make_uncertain_loss(const Policy& policy, std::string_view n
 
 // Returns whether the setup turns on Tempo's multitenancy, or why that is unknown.
 Multitenancy multitenancy_of(const Policy& policy, const Setup& setup) {
-  const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::planned);
-  const Setting setting = files.state().multitenancy;
+  const ParsedSetup files(policy.model(), setup, ParsedSetup::Stage::planned);
+  const Setting setting = files.retention_and_storage().multitenancy;
   return {.is_on = setting.is_on(), .missing = setting.missing};
 }
 
@@ -234,14 +239,14 @@ Multitenancy multitenancy_of(const Policy& policy, const Setup& setup) {
 // the settings shows such a loss, even a confirmed one. Unreadable files have no settings to
 // compare, so they never stop an edit.
 bool may_lose_traces(const Policy& policy, const Change& change) {
-  const ParsedSetup before(policy.model(), change.before, ParsedSetup::Is::running);
-  const ParsedSetup after(policy.model(), change.after, ParsedSetup::Is::planned);
+  const ParsedSetup before(policy.model(), change.before, ParsedSetup::Stage::running);
+  const ParsedSetup after(policy.model(), change.after, ParsedSetup::Stage::planned);
   if (before.is_unreadable() || after.is_unreadable()) return false;
-  const RetentionAndStorage old_state = before.state();
-  const RetentionAndStorage new_state = after.state();
+  const RetentionAndStorage old_state = before.retention_and_storage();
+  const RetentionAndStorage new_state = after.retention_and_storage();
   const auto is_possible_loss = [&](const LossCause& cause) {
     if (cause.is_certain()) return true;
-    // A mere doubt is ignored if Tempo refuses the old files, because Tempo never ran with them.
+    // An uncertain loss is ignored if Tempo refuses the old files, because it never ran with them.
     if (before.is_refused()) return false;
     return !likely_keeps_retention(cause);
   };

@@ -11,7 +11,7 @@
 namespace tempo_admission::policy {
 
 bool stands_for_whole_file(const Diagnostic& problem) {
-  // The same code in tempo.yaml is about the defaults, and has no tenant.
+  // tempo.yaml can get this code too. It is then about the defaults, and has no tenant name.
   if (problem.code == code::config_message_size.code) return !problem.tenant_name.empty();
   return is_one_of(problem.code,
                    {code::overrides_legacy_deprecated.code, code::configmap_single_tenant.code});

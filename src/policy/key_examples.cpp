@@ -10,11 +10,12 @@ namespace tempo_admission::policy {
 namespace {
 
 struct KeyExample {
-  std::string_view section;  // The example is for paths that start with this.
-  std::string_view line;     // It starts with its key.
+  std::string_view path_prefix;  // The example applies to paths that start with this prefix.
+  std::string_view line;         // One line of YAML, which starts with the key.
 };
 
-// The first that fits is taken. tests/functional/policy/test_first_mistakes.py pastes them.
+// The first matching example is used. tests/functional/policy/test_first_mistakes.py tests the
+// examples by pasting them into a policy.
 constexpr auto key_examples = std::to_array<KeyExample>({
     {"", "apiVersion: tempo-admission.io/v1alpha1"},
     {"", "kind: Policy"},
@@ -64,7 +65,7 @@ std::string_view last_key_of(std::string_view path) {
 std::string_view example_for(std::string_view path) {
   if (path.ends_with(']')) path = path.substr(0, path.rfind('['));
   const auto* const example = std::ranges::find_if(key_examples, [&](const KeyExample& candidate) {
-    return path.starts_with(candidate.section) &&
+    return path.starts_with(candidate.path_prefix) &&
            candidate.line.substr(0, candidate.line.find(':')) == last_key_of(path);
   });
   return example == key_examples.end() ? "" : example->line;

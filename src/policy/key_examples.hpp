@@ -1,4 +1,4 @@
-// Lines that show what belongs under a key of the policy, for the hints of its errors.
+// Example values for the keys of a policy, which hints show when a policy fails to load.
 #pragma once
 
 #include <string_view>
@@ -12,7 +12,8 @@ namespace tempo_admission::policy {
 // Returns whether the items of the list at this path are mappings.
 [[nodiscard]] bool is_list_of_mappings(std::string_view path);
 
-// Returns what to write for a key of Kyverno's or Gatekeeper's policies, or "" for another key.
+// Returns advice on how to replace a key from a Kyverno or Gatekeeper policy, or "" for any other
+// key.
 [[nodiscard]] std::string_view advice_for_foreign_key(std::string_view key);
 
 // Returns "limits" for "tenants[0].limits[2]".

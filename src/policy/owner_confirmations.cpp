@@ -3,8 +3,8 @@
 //
 //   code=change/loses-traces newValue=14d until=2027-01-05
 //
-// This file turns each entry into a Suppression, which tells the policy to allow the matching
-// finding. It also writes the kubectl command that adds entries.
+// This file turns each entry into a Suppression, which makes the policy allow the matching finding.
+// It also builds the kubectl command that adds entries.
 #include "tempo_admission/policy/owner_confirmations.hpp"
 
 #include <re2/re2.h>
@@ -43,11 +43,11 @@ namespace {
 
 constexpr std::size_t max_owner_entries = 32;  // Expired entries do not count.
 constexpr std::size_t max_owner_entry_bytes = 4096;
-constexpr std::chrono::days longest_confirmation{31};
+constexpr std::chrono::days max_confirmation_duration{31};
 
 // Splits the text at each of the separator characters, and drops empty parts. Without separators,
 // the whole text is one part.
-std::vector<std::string> parts_between(std::string_view separators, std::string_view text) {
+std::vector<std::string> split_on_any_of(std::string_view separators, std::string_view text) {
   std::vector<std::string> parts;
   while (!text.empty()) {
     const auto end = std::min(text.find_first_of(separators), text.size());
@@ -70,14 +70,14 @@ std::string without_quoted_reason(std::string_view entry) {
 
 // Splits an entry into its keys and values. An unknown key is an error, because a misspelled
 // `tenants` or `release` would change what is confirmed.
-Result<EntryValues> values_in_entry(std::string_view text) {
+Result<EntryValues> parse_entry_values(std::string_view text) {
   EntryValues values;
   std::string key;
-  for (const std::string& word : parts_between(" \t\r\n", without_quoted_reason(text))) {
+  for (const std::string& word : split_on_any_of(" \t\r\n", without_quoted_reason(text))) {
     const auto equals = word.find('=');
     if (equals != word.npos) key = word.substr(0, equals);
-    // An unquoted reason goes on until the next KEY=. All its words are dropped, because the
-    // webhook's answer must not quote a stored ConfigMap.
+    // An unquoted reason extends to the next KEY=. All its words are dropped, because the webhook's
+    // answer must not quote a stored ConfigMap.
     if (key == "reason") continue;
     if (equals == word.npos) return failure("with a word that is not KEY=VALUE");
     if (!is_one_of(key, {"code", "release", "configMap", "tenants", "path", "oldValue", "newValue",
@@ -89,11 +89,11 @@ Result<EntryValues> values_in_entry(std::string_view text) {
   return values;
 }
 
-// Parses one entry, which may have expired. An error continues a sentence, as in "an entry without
-// newValue", and quotes nothing from the entry.
-Result<Suppression> read_owners_entry(std::string_view text, std::chrono::sys_seconds now) {
+// Parses one entry, whether or not it has expired. An error message completes the phrase "an entry
+// ...", as in "without newValue", and never quotes the entry.
+Result<Suppression> parse_confirmation_entry(std::string_view text, std::chrono::sys_seconds now) {
   if (text.size() > max_owner_entry_bytes) return failure("with more than 4 KiB");
-  auto parsed = values_in_entry(text);
+  auto parsed = parse_entry_values(text);
   if (!parsed) return tl::unexpected(parsed.error());
   EntryValues& values = *parsed;
   const auto until = parse_rfc3339(values["until"] + "T00:00:00Z");
@@ -104,39 +104,39 @@ Result<Suppression> read_owners_entry(std::string_view text, std::chrono::sys_se
       !(retention_in(values["oldValue"]) && retention_in(values["newValue"])))
     return failure("with a retention that is not like 14d or 336h");
   if (!until) return failure("without a date in until");
-  if (*until > now + longest_confirmation) return failure("with a date more than 31 days ahead");
+  if (*until > now + max_confirmation_duration)
+    return failure("with a date more than 31 days ahead");
   return Suppression{.code = values["code"],
-                     .tenants = parts_between(",", values["tenants"]),
+                     .tenants = split_on_any_of(",", values["tenants"]),
                      .reason = std::string("in the ConfigMap ") + confirmations_config_map,
                      .until = std::chrono::floor<std::chrono::days>(*until),
                      .new_value = values["newValue"],
-                     .paths = parts_between("", values["path"]),
+                     .paths = split_on_any_of("", values["path"]),
                      .old_value = values["oldValue"],
                      .config_map = values["configMap"],
                      .release = values["release"]};
 }
 
 // Returns each key of the ConfigMap with its parsed entry, or with the reason to ignore the entry.
-std::vector<std::pair<std::string_view, Result<Suppression>>> entries_in(
+std::vector<std::pair<std::string_view, Result<Suppression>>> parse_confirmation_entries(
     const kube::Object& config_map, std::chrono::sys_seconds now) {
   std::vector<std::pair<std::string_view, Result<Suppression>>> entries;
-  std::size_t in_force = 0;
+  std::size_t active_count = 0;
   for (const auto& [key, value] : config_map.data().entries()) {
-    auto entry = read_owners_entry(value.string_or_empty(), now);
-    if (entry && !entry->has_expired(now) && ++in_force > max_owner_entries)
+    auto entry = parse_confirmation_entry(value.string_or_empty(), now);
+    if (entry && !entry->has_expired(now) && ++active_count > max_owner_entries)
       entry = failure("beyond the first 32");
     entries.emplace_back(key, std::move(entry));
   }
   return entries;
 }
 
-std::string key_for_entry(std::string_view entry) {
+std::string make_entry_key(std::string_view entry) {
   return "loss-" + crypto::sha256_hex(entry).substr(0, 8);
 }
 
 }  // namespace
 
-// Returns whether the policy lets owners confirm, and the webhook may fetch their ConfigMap.
 bool owners_may_confirm(const Policy& policy, const Question& question) {
   return policy.model().owners_confirm && question.fetched.may_read_config_maps &&
          kube::is_dns_subdomain(question.request.namespace_name) &&
@@ -149,9 +149,9 @@ Policy apply_owner_confirmations(const Policy& policy, const Question& question)
   if (!owners_may_confirm(policy, question) || !question.now || !stored.object().present())
     return policy;
   auto model = std::make_shared<Model>(in_namespace(policy, question).model());
-  // Faulty and expired entries are noted, so that a refusal can say why they did not help.
+  // Invalid and expired entries are recorded, so that a refusal can explain why they had no effect.
   IgnoredConfirmations& ignored = model->ignored_confirmations;
-  for (auto& [key, entry] : entries_in(stored.object(), *question.now)) {
+  for (auto& [key, entry] : parse_confirmation_entries(stored.object(), *question.now)) {
     if (!entry)
       ++ignored.by_fault[entry.error().message];
     else if (entry->has_expired(question.now))
@@ -164,27 +164,28 @@ Policy apply_owner_confirmations(const Policy& policy, const Question& question)
 
 Diagnostics find_invalid_confirmations(const kube::Object& config_map,
                                        std::chrono::sys_seconds now) {
-  Diagnostics faults;
-  for (const auto& [key, entry] : entries_in(config_map, now))
+  Diagnostics diagnostics;
+  for (const auto& [key, entry] : parse_confirmation_entries(config_map, now))
     if (!entry)
-      faults.push_back(diagnostic(
+      diagnostics.push_back(diagnostic(
           code::policy_no_effect, Position(),
           in_quotes(key) + " is an entry " + entry.error().message + ", so it confirms nothing",
           "remove it, or write it as the refusal prints it", std::string(key)));
-  return faults;
+  return diagnostics;
 }
 
 // Server-side apply creates the ConfigMap if needed, and keeps the keys of other field managers.
-// Each command has a field manager of its own, so the earlier entries stay.
+// Each command uses a different field manager, so earlier entries are kept.
 std::string build_confirmation_command(std::string_view namespace_name,
                                        const std::vector<std::string>& entries) {
-  ShellCommand create{"kubectl", "-n", namespace_name};
-  create.add({"create", "configmap", confirmations_config_map});
+  ShellCommand create_command{"kubectl", "-n", namespace_name};
+  create_command.add({"create", "configmap", confirmations_config_map});
   for (const std::string& entry : entries)
-    create.add_assignment("--from-literal=" + key_for_entry(entry), entry);
-  ShellCommand apply{"kubectl", "apply", "--server-side", "-f", "-"};
-  apply.add_assignment("--field-manager", key_for_entry(create.text()));
-  return create.with({"--dry-run=client", "-o", "yaml"}).text() + " | " + apply.text();
+    create_command.add_assignment("--from-literal=" + make_entry_key(entry), entry);
+  ShellCommand apply_command{"kubectl", "apply", "--server-side", "-f", "-"};
+  apply_command.add_assignment("--field-manager", make_entry_key(create_command.text()));
+  return create_command.with({"--dry-run=client", "-o", "yaml"}).text() + " | " +
+         apply_command.text();
 }
 
 }  // namespace tempo_admission::policy

@@ -31,43 +31,44 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The kind of object that one rule selects.
+// A template for a probe object that one rule selects.
 struct ProbeShape {
   const Rule* rule = nullptr;
   std::string_view kind;
   std::string_view resource;
-  std::string_view key = {};  // of a ConfigMap's file
-  std::string_view file = {};
+  std::string_view key = {};  // For a ConfigMap, the key of its file.
+  std::string_view file_contents = {};
 };
 
-std::string_view smallest_file(TextFormat format) {
+std::string_view minimal_valid_file(TextFormat format) {
   if (format == TextFormat::overrides) return "overrides: {}\n";
   if (format == TextFormat::config)
     return "storage: {trace: {backend: local, local: {path: /var/tempo}}}\n";
   return "tenants: []\n";
 }
 
-// ConfigMaps come first. Only their webhooks can fail closed, and only then does the API server
-// tell its client why a call has failed.
-std::vector<ProbeShape> probe_shapes(const Model& model) {
+// Returns one shape for each rule for files or Services. ConfigMaps come first, because only their
+// webhooks can fail closed, and only then does the API server report why a webhook call failed.
+std::vector<ProbeShape> list_probe_shapes(const Model& model) {
   std::vector<ProbeShape> shapes;
   shapes.reserve(model.texts.size() + model.services.size());
   for (const TextRule& rule : model.texts)
     shapes.push_back(
-        {&rule, "ConfigMap", "configmaps", rule.keys.front(), smallest_file(rule.format)});
+        {&rule, "ConfigMap", "configmaps", rule.keys.front(), minimal_valid_file(rule.format)});
   for (const ServiceRule& rule : model.services) shapes.push_back({&rule, "Service", "services"});
   return shapes;
 }
 
-std::string probe_name(const ObjectFilter& filter) {
+std::string choose_probe_name(const ObjectFilter& filter) {
   std::string name = filter.names.empty() ? "tempo-admission-probe" : filter.names.front();
   std::ranges::replace_if(name, [](char c) { return c == '*' || c == '?'; }, 'x');
   return name;
 }
 
-// These are a guess, which the caller verifies.
-std::map<std::string, std::string> probe_labels(const ObjectFilter& filter,
-                                                const Webhook& webhook) {
+// Returns labels that should match both the rule's filter and the webhook's object selector. The
+// caller verifies that they do.
+std::map<std::string, std::string> guess_probe_labels(const ObjectFilter& filter,
+                                                      const Webhook& webhook) {
   std::map<std::string, std::string> labels;
   if (filter.chart) labels.emplace(helm_chart_label, filter.chart->chart + "-1.0.0");
   for (const kube::LabelSelector* selector : {&webhook.objects, &filter.selector})
@@ -78,37 +79,38 @@ std::map<std::string, std::string> probe_labels(const ObjectFilter& filter,
   return labels;
 }
 
-std::string probe_object(const ProbeShape& shape, const Webhook& webhook) {
+std::string render_probe_object(const ProbeShape& shape, const Webhook& webhook) {
   TextBuffer buffer;
   JsonWriter json(buffer);
   json.begin_object().text("apiVersion", "v1").text("kind", shape.kind);
-  json.begin_object("metadata").text("name", probe_name(shape.rule->filter));
+  json.begin_object("metadata").text("name", choose_probe_name(shape.rule->filter));
   json.begin_object("annotations").key(probe_annotation).item("true").end_object();
   json.begin_object("labels");
-  for (const auto& [key, value] : probe_labels(shape.rule->filter, webhook))
+  for (const auto& [key, value] : guess_probe_labels(shape.rule->filter, webhook))
     json.key(key).item(value);
   json.end_object().end_object();
   if (shape.kind == "Service")
     json.begin_object("spec").text("clusterIP", "None").end_object();
   else
-    json.begin_object("data").key(shape.key).item(shape.file).end_object();
+    json.begin_object("data").key(shape.key).item(shape.file_contents).end_object();
   json.end_object();
   return std::string(buffer.text());
 }
 
-// Borrows all that it is given.
+// Tries out probe objects for one namespace. Borrows all the arguments of its constructor.
 class ProbeSearch {
  public:
   ProbeSearch(const Policy& policy, const RegisteredWebhooks& registered,
               const kube::StringMap& namespace_labels)
       : policy_(policy), registered_(registered), namespace_labels_(namespace_labels) {}
 
-  // Returns nullopt unless the shape gives a harmless object that this validating webhook sends.
-  std::optional<Probe> attempt(const ProbeShape& shape, const RuleNeeds& needs,
-                               const Webhook& validating) {
+  // Builds a probe from the shape. Returns nullopt if the object would violate a rule, or if the
+  // rule or this validating webhook does not select it.
+  std::optional<Probe> try_build_probe(const ProbeShape& shape, const RuleNeeds& needs,
+                                       const Webhook& validating) {
     Probe probe{std::string(namespace_labels_.find(namespace_name_label).value_or("")),
                 std::string(shape.resource),
-                probe_object(shape, validating),
+                render_probe_object(shape, validating),
                 {}};
     kube::AdmissionRequest request;
     request.kind = request.request_kind = {"", "v1", shape.kind};
@@ -118,27 +120,30 @@ class ProbeSearch {
     request.name = request.object.name();
     request.dry_run = true;
 
-    const auto sends_it = [&](const Webhook& webhook) { return sends(webhook, needs, request); };
-    if (!selects(shape.rule->filter, request.object, request) || !sends_it(validating) ||
-        !is_harmless(request))
+    const auto would_send_probe = [&](const Webhook& webhook) {
+      return would_send(webhook, needs, request);
+    };
+    if (!selects(shape.rule->filter, request.object, request) || !would_send_probe(validating) ||
+        !violates_no_rule(request))
       return std::nullopt;
-    if (std::ranges::any_of(registered_.mutating, sends_it))
+    if (std::ranges::any_of(registered_.mutating, would_send_probe))
       probe.phases.push_back(kube::Phase::mutate);
     probe.phases.push_back(kube::Phase::validate);
     return probe;
   }
 
  private:
-  [[nodiscard]] bool sends(const Webhook& webhook, const RuleNeeds& needs,
-                           const kube::AdmissionRequest& request) const {
+  [[nodiscard]] bool would_send(const Webhook& webhook, const RuleNeeds& needs,
+                                const kube::AdmissionRequest& request) const {
     return webhook.resource == request.resource &&
            webhook.operations.test(static_cast<std::size_t>(kube::Operation::create)) &&
            matches(webhook.namespaces, namespace_labels_) &&
            matches(webhook.objects, request.object.labels()) && conditions_send_all(webhook, needs);
   }
 
-  // A refusal would end the probe after its first phase, and an audit would count it.
-  [[nodiscard]] bool is_harmless(const kube::AdmissionRequest& request) const {
+  // A probe must not violate any rule. A refusal would end it after its first phase, and audit mode
+  // would count the violation.
+  [[nodiscard]] bool violates_no_rule(const kube::AdmissionRequest& request) const {
     const Decision decision = decide(policy_, {.request = request, .phase = kube::Phase::mutate});
     return std::ranges::none_of(decision.findings, denies_if_enforced);
   }
@@ -179,11 +184,11 @@ std::optional<Probe> build_probe(const Policy& policy, const RegisteredWebhooks&
     return std::nullopt;
   const std::vector<RuleNeeds> all_needs = needs_of(policy.model());
   ProbeSearch search(policy, registered, namespace_labels);
-  for (const ProbeShape& shape : probe_shapes(policy.model())) {
+  for (const ProbeShape& shape : list_probe_shapes(policy.model())) {
     const auto needs = std::ranges::find(all_needs, shape.rule->name, &RuleNeeds::rule);
     if (needs == all_needs.end()) continue;  // The rule is off.
     for (const Webhook& validating : registered.validating)
-      if (auto probe = search.attempt(shape, *needs, validating)) return probe;
+      if (auto probe = search.try_build_probe(shape, *needs, validating)) return probe;
   }
   return std::nullopt;
 }

@@ -22,8 +22,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The stored object counts too, because an update could otherwise escape the rule by removing a
-// label.
+// Returns whether the rule selects the new or the stored object. The stored object counts because
+// an update could otherwise escape the rule by removing a label.
 bool selects_new_or_stored(const RolloutRule& rule, const kube::AdmissionRequest& request) {
   return rule.mode != Mode::off && rule.group == request.kind.group &&
          covers(rule.filter, request.operation) &&
@@ -39,8 +39,6 @@ std::string_view valid_name_or_empty(std::string_view name) {
 
 }  // namespace
 
-// Returns the name of the object's installation, which Helm calls a release. The object may also be
-// a ConfigMap, which is in the core API group.
 std::string_view release_name_of(const kube::AdmissionRequest& request) {
   const auto label = request.object.labels().find(instance_label);
   const bool is_in_core_group = request.kind.group.empty();
@@ -50,8 +48,6 @@ std::string_view release_name_of(const kube::AdmissionRequest& request) {
   return valid_name_or_empty(request.name);
 }
 
-// Returns whether the writer of a workload is told of faults in the ConfigMaps that the workload
-// mounts. The webhook must be allowed to fetch them, and a rule for workloads must warn or enforce.
 bool reviews_mounted_files(const Model& model, const Question& question) {
   return question.fetched.may_read_config_maps &&
          std::ranges::any_of(model.rollouts, [](const auto& rule) {
@@ -67,7 +63,6 @@ const RolloutKind* rollout_kind_of(const kube::AdmissionRequest& request) {
   return match == rollout_kinds.end() ? nullptr : match;
 }
 
-// Returns the number and mode of the first rule that selects the request.
 std::optional<RuleHit> find_rollout_rule(const Policy& policy, const Question& question) {
   const Model& model = policy.model();
   const kube::AdmissionRequest& request = question.request;
@@ -84,8 +79,7 @@ std::optional<RuleHit> find_rollout_rule(const Policy& policy, const Question& q
   return std::nullopt;
 }
 
-// Returns whether the finding's rule has a ratchet: the rule then tolerates an error that the
-// stored object has too. Only a rule for files can turn its ratchet off.
+// Only a rule for files can turn its ratchet off.
 bool rule_has_ratchet(const Policy& policy, const Finding& finding) {
   const auto& rules = policy.model().texts;
   const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);
@@ -98,13 +92,10 @@ Mode workload_mode(const Policy& policy, std::string_view namespace_name) {
   return rule == rules.end() ? Mode::off : rule->mode;
 }
 
-// With the option `strictUpdates`, a write that breaks Tempo is refused even if the next write
-// might repair the damage.
 bool has_strict_updates(const Policy& policy) {
   return policy.model().has_strict_updates;
 }
 
-// Returns whether the policy limits the values of Tempo's settings, such as the retention.
 bool has_limits(const Policy& policy) {
   const Model& model = policy.model();
   return !model.retention.empty() || std::ranges::any_of(model.texts, [](const TextRule& rule) {
@@ -118,7 +109,6 @@ bool checks_secrets(const Policy& policy) {
   });
 }
 
-// Returns what checking the files of one request may cost. The work is counted in steps.
 Budget budget_of(const Policy& policy) {
   const auto& max_yaml_sizes = policy.model().text_limits;
   return {.limits = max_yaml_sizes, .steps = policy.model().text_steps};

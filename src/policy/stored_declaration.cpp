@@ -37,7 +37,7 @@ bool has_error(const std::vector<Finding>& findings) {
 
 // Returns the ConfigMap's keys that may hold the declaration, such as tenants.yaml. The keys come
 // from the policy's rules for declarations. A rule counts only if it has selected the ConfigMap.
-std::set<std::string> keys_of_declaration(const Policy& policy, const Decision& decision) {
+std::set<std::string> list_declaration_keys(const Policy& policy, const Decision& decision) {
   std::set<std::string> keys;
   for (const TextRule& rule : policy.model().texts) {
     const bool has_selected = std::ranges::any_of(decision.rules, [&](const RuleHit& hit) {
@@ -49,9 +49,9 @@ std::set<std::string> keys_of_declaration(const Policy& policy, const Decision& 
   return keys;
 }
 
-// Reads the objects from `parts`, the files of a declaration. `backend` names the system in which
-// the objects are to be created.
-Result<tempo::DeclaredObjects> objects_declared_in(
+// Reads the objects from `parts`, the files of a declaration. `backend` is the system in which the
+// objects will be created.
+Result<tempo::DeclaredObjects> read_declaration_objects(
     const std::vector<tempo::DeclaredTenantsPart>& parts, const Policy& policy,
     std::string_view backend) {
   if (parts.empty())
@@ -69,13 +69,13 @@ StoredDeclaration read_checked_declaration(const Policy& policy, const Decision&
   std::vector<tempo::DeclaredTenantsPart> parts;
   std::string whole_text;
   bool is_readable = true;
-  for (const std::string& key : keys_of_declaration(policy, decision))
+  for (const std::string& key : list_declaration_keys(policy, decision))
     for (const ConfigMapText& file : files.texts(key)) {
       is_readable = is_readable && !file.fault;
       parts.push_back({.key = file.key, .text = file.text()});
       whole_text += file.text();
     }
-  auto objects = objects_declared_in(parts, policy, files.backend());
+  auto objects = read_declaration_objects(parts, policy, files.backend());
   const bool is_valid = is_readable && objects.has_value();
   const bool is_forbidden = has_error(decision.findings);
   if (is_valid && !is_forbidden)
@@ -83,8 +83,8 @@ StoredDeclaration read_checked_declaration(const Policy& policy, const Decision&
             .text = std::move(whole_text),
             .objects = std::move(objects)};
 
-  // The declaration is unusable. The caller still gets whatever can be read of the objects as they
-  // are written, so that it can revoke access. If no rule names a file, the usual key is tried.
+  // The declaration is unusable. The caller still gets the raw objects, as far as they can be read,
+  // so that it can revoke access. If no rule specifies a file, the usual key is tried.
   if (parts.empty())
     for (const ConfigMapText& file : files.texts("tenants.yaml"))
       parts.push_back({.key = file.key, .text = file.text()});
@@ -102,8 +102,8 @@ StoredDeclaration read_checked_declaration(const Policy& policy, const Decision&
 StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Object& config_map,
                                           std::chrono::sys_seconds now) {
   // A Helm hook writes a preflight copy only to learn whether the policy would allow a declaration.
-  // The webhook leaves the copy's changes of access out of the audit log, so the copy must grant
-  // nothing.
+  // The webhook does not record the copy's access changes in the audit log, so the copy must not
+  // grant any access.
   if (is_preflight_declaration(config_map))
     return {.findings = {},
             .text = {},

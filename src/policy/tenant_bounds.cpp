@@ -26,17 +26,19 @@
 namespace tempo_admission::policy {
 namespace {
 
-std::vector<Limit> limits_on_holder(const Policy& policy, const kube::PlannedObject& holder,
-                                    std::string_view namespace_name, std::chrono::sys_seconds now) {
+std::vector<Limit> collect_limits_with_bounds(const Policy& policy,
+                                              const kube::PlannedObject& config_map,
+                                              std::string_view namespace_name,
+                                              std::chrono::sys_seconds now) {
   if (exempts_namespace(policy, namespace_name)) return {};
   const Model& model = policy.model();
   const auto known_namespace =
       namespace_name.empty() ? std::nullopt : std::optional(namespace_name);
   std::vector<Limit> limits = limits_at(known_namespace, now, model.retention);
   for (Limit& limit : limits) limit.path = retention_field;
-  for (const std::size_t rule :
-       find_rules_for_planned_object(model, TextFormat::overrides, holder, namespace_name))
-    std::ranges::move(limits_at(known_namespace, now, model.texts[rule].limits),
+  for (const std::size_t rule_index :
+       find_rules_for_planned_object(model, TextFormat::overrides, config_map, namespace_name))
+    std::ranges::move(limits_at(known_namespace, now, model.texts[rule_index].limits),
                       std::back_inserter(limits));
   std::erase_if(limits, [](const Limit& limit) {
     return limit.mode == Mode::off || (!limit.min && !limit.max);
@@ -44,28 +46,29 @@ std::vector<Limit> limits_on_holder(const Policy& policy, const kube::PlannedObj
   return limits;
 }
 
-void tighten(std::optional<NumericBound>& bound, const std::optional<tempo::FieldValue>& demanded,
-             const auto& is_tighter) {
-  const auto number = demanded ? number_in(*demanded) : std::nullopt;
+void tighten_bound(std::optional<NumericBound>& bound,
+                   const std::optional<tempo::FieldValue>& candidate, const auto& is_tighter) {
+  const auto number = candidate ? number_in(*candidate) : std::nullopt;
   if (number && (!bound || is_tighter(*number, bound->number)))
-    bound = NumericBound{static_cast<double>(*number), demanded->text};
+    bound = NumericBound{static_cast<double>(*number), candidate->text};
 }
 
 }  // namespace
 
 std::map<std::string, BoundsByField> compute_tenant_bounds(const Policy& policy,
                                                            const std::vector<std::string>& tenants,
-                                                           const kube::PlannedObject& holder,
+                                                           const kube::PlannedObject& config_map,
                                                            std::string_view namespace_name,
                                                            std::chrono::sys_seconds now) {
-  const std::vector<Limit> limits = limits_on_holder(policy, holder, namespace_name, now);
+  const std::vector<Limit> limits =
+      collect_limits_with_bounds(policy, config_map, namespace_name, now);
   std::map<std::string, BoundsByField> by_tenant;
   for (const std::string& tenant : tenants) {
     BoundsByField& bounds = by_tenant[tenant];
     for (const Limit& limit : limits) {
       if (!is_under_limit(tenant, limit)) continue;
-      tighten(bounds[limit.path].min, limit.min, std::greater());
-      tighten(bounds[limit.path].max, limit.max, std::less());
+      tighten_bound(bounds[limit.path].min, limit.min, std::greater());
+      tighten_bound(bounds[limit.path].max, limit.max, std::less());
     }
   }
   return by_tenant;

@@ -1,6 +1,6 @@
 // A "gap" is a part of a user's input that could not be read, such as a Helm value that is filled
 // in only at deployment. This file estimates from the value's path which of Tempo's settings are
-// then in doubt. An unknown storage.trace.s3.bucket may move the storage; gateway.port cannot.
+// then uncertain. An unknown storage.trace.s3.bucket may move the storage; gateway.port cannot.
 //
 // The free functions deal with the settings that can lose traces: retention, storage and
 // multitenancy. The class UnknownValue deals with Tempo's per-tenant limits.
@@ -21,24 +21,25 @@ namespace {
 
 // Each list has the keys that may affect one topic, in Tempo's charts or in tempo.yaml. A path is
 // looked up by its last key. A whole mapping may be unknown, so "s3" is listed as well as "bucket".
-constexpr auto keys_of_retention = std::to_array<std::string_view>(
+constexpr auto retention_topic_keys = std::to_array<std::string_view>(
     {"backendScheduler", "backendWorker", "backend_worker", "block_retention", "compaction",
      "compaction_disabled", "compactor", "defaults", "overrides", "per_tenant_override_config",
      "per_tenant_overrides", "provider", "retention"});
-constexpr auto keys_of_storage = std::to_array<std::string_view>(
+constexpr auto storage_topic_keys = std::to_array<std::string_view>(
     {"azure", "backend", "bucket", "bucket_name", "container_name", "endpoint", "endpoint_suffix",
      "gcs", "local", "minio", "path", "persistence", "prefix", "s3", "storage",
      "storage_account_name", "trace"});
-constexpr auto keys_of_multitenancy = std::to_array<std::string_view>(
+constexpr auto multitenancy_topic_keys = std::to_array<std::string_view>(
     {"auth_enabled", "multitenancyEnabled", "multitenancy_enabled"});
 // These keys hold a whole configuration or choose Tempo's version, so they may affect any topic.
-constexpr auto keys_of_everything = std::to_array<std::string_view>(
+constexpr auto whole_config_keys = std::to_array<std::string_view>(
     {"config", "image", "structuredConfig", "tag", "tempo", "version"});
 
 // The charts keep the tenants' limits under these keys.
-constexpr std::array keys_of_limits = {"overrides", "global_overrides", "per_tenant_overrides"};
+constexpr std::array tenant_limit_sections = {"overrides", "global_overrides",
+                                              "per_tenant_overrides"};
 // These sections configure other things, so an unknown value such as gateway.port changes no limit.
-constexpr std::array keys_without_limits = {
+constexpr std::array sections_without_limits = {
     "annotations",    "cache",          "env",       "extraEnv",  "gateway",
     "ingest",         "ingress",        "memcached", "minio",     "persistence",
     "podAnnotations", "receivers",      "replicas",  "resources", "remoteWriteUrl",
@@ -50,7 +51,7 @@ constexpr auto words_about_stored_traces = std::to_array<std::string_view>(
      " prefix:", "multitenancy", "persistence"});
 
 // Returns the last key of a dotted path, but "persistence" for a switch like persistence.enabled.
-std::string_view last_key_of(std::string_view path) {
+std::string_view last_significant_key(std::string_view path) {
   for (const std::string_view suffix : {".enabled", ".disabled"})
     if (path.ends_with(suffix)) path.remove_suffix(suffix.size());
   return path.substr(path.rfind('.') + 1);
@@ -64,20 +65,18 @@ bool gap_may_set(const Gap& gap, std::string_view field) {
   // anything.
   const std::string_view unknown_path = gap.only_value;
   if (unknown_path.empty()) return true;
-  const std::string_view key = last_key_of(unknown_path);
+  const std::string_view key = last_significant_key(unknown_path);
   const bool is_extra_flag = unknown_path.find("extraArgs") != unknown_path.npos;
-  if (is_extra_flag || is_one_of(key, keys_of_everything)) return true;
+  if (is_extra_flag || is_one_of(key, whole_config_keys)) return true;
   const auto share_topic = [&](const auto& keys) {
-    return is_one_of(key, keys) && is_one_of(last_key_of(field), keys);
+    return is_one_of(key, keys) && is_one_of(last_significant_key(field), keys);
   };
-  return share_topic(keys_of_retention) || share_topic(keys_of_storage) ||
-         share_topic(keys_of_multitenancy);
+  return share_topic(retention_topic_keys) || share_topic(storage_topic_keys) ||
+         share_topic(multitenancy_topic_keys);
 }
 
 }  // namespace
 
-// Finds the first gap that may set the field, and returns why that part of the input could not be
-// read. Returns "" if there is no such gap.
 std::string_view explain_why_field_is_uncertain(std::span<const Gap> gaps, std::string_view field) {
   for (const Gap& gap : gaps)
     if (gap_may_set(gap, field)) return gap.reason;
@@ -86,44 +85,39 @@ std::string_view explain_why_field_is_uncertain(std::span<const Gap> gaps, std::
 
 bool may_affect_stored_traces(std::string_view line) {
   // The added space lets " prefix:" match at the start of the line too.
-  const std::string words = ' ' + lower_case(line);
-  const auto is_in_line = [&](std::string_view word) { return words.find(word) != words.npos; };
+  const std::string padded_line = ' ' + lower_case(line);
+  const auto is_in_line = [&](std::string_view word) {
+    return padded_line.find(word) != padded_line.npos;
+  };
   return !line.starts_with('#') && std::ranges::any_of(words_about_stored_traces, is_in_line);
 }
 
-// An UnknownValue is the one Helm value that a gap leaves unknown. `keys_` has the keys of its
-// path.
 UnknownValue::UnknownValue(std::string_view path) : keys_(names_in_path(path)) {}
 
-// Returns whether the value sets a limit such as ingestion.rate_limit_bytes, judging by the last
-// keys of the two paths.
 bool UnknownValue::sets_limit(std::string_view limit) const {
   // The chart's value `retention` sets Tempo's block_retention.
   const std::string_view name = keys_.back() == "retention" ? "block_retention" : keys_.back();
   return limit.substr(limit.rfind('.') + 1) == name;
 }
 
-// Returns whether the path shows which limit the value sets, or that it sets none. If not, the
-// caller must treat every limit as unknown.
 bool UnknownValue::has_known_effect() const {
   if (keys_.empty()) return false;
   const auto has_key_among = [this](const auto& names) {
     return std::ranges::any_of(keys_, [&](std::string_view key) { return is_one_of(key, names); });
   };
-  const bool sets_a_limit = std::ranges::any_of(
+  const bool sets_known_limit = std::ranges::any_of(
       tempo::known_fields(), [this](std::string_view limit) { return sets_limit(limit); });
-  if (sets_a_limit) return true;
-  const bool sets_no_limit = has_key_among(keys_without_limits) && !has_key_among(keys_of_limits);
+  if (sets_known_limit) return true;
+  const bool sets_no_limit =
+      has_key_among(sections_without_limits) && !has_key_among(tenant_limit_sections);
   return sets_no_limit;
 }
 
-// Returns whether the value is among this tenant's overrides, as overrides.shop.ingestion is for
-// the tenant shop.
 bool UnknownValue::is_in_overrides_of(std::string_view tenant) const {
-  const auto is_its_block = [&](std::string_view parent_key, std::string_view key) {
-    return is_one_of(parent_key, keys_of_limits) && key == tenant;
+  const auto is_tenant_entry = [&](std::string_view parent_key, std::string_view key) {
+    return is_one_of(parent_key, tenant_limit_sections) && key == tenant;
   };
-  return std::ranges::adjacent_find(keys_, is_its_block) != keys_.end();
+  return std::ranges::adjacent_find(keys_, is_tenant_entry) != keys_.end();
 }
 
 }  // namespace tempo_admission::policy

@@ -6,7 +6,7 @@
 //
 // A LossCause is one setting whose change may lose traces. A Loss is the finding that the user
 // sees. This file only records facts about each cause, as "evidence"; the policy decides whether to
-// refuse. A setup is "too large" if reading it exceeds a request's budget of work.
+// refuse. A setup is "too large" if parsing it exceeds the request's work budget.
 #include "tempo_admission/policy/workload_change.hpp"
 
 #include <algorithm>
@@ -48,38 +48,39 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Either the compactor or the backend worker deletes old traces, and each reads its own retention.
-// tempo.yaml may set only the retention of the module that does not run (`idle_module_retention`),
-// which leaves the running module's (`of_process`) at Tempo's built-in default. Returns the state
-// as the author meant it, with the written retention in force.
-RetentionAndStorage as_meant(RetentionAndStorage state) {
+// Returns the state with the retention that the author of tempo.yaml intended. Either the compactor
+// or the backend worker deletes old traces, and each reads a different retention field. If the file
+// sets only the field of the module that does not run, the running module uses Tempo's built-in
+// default. This function replaces that default with the value from the file.
+RetentionAndStorage with_intended_retention(RetentionAndStorage state) {
   if (state.idle_module_retention && state.of_process.origin == Setting::Origin::builtin)
     state.of_process = *state.idle_module_retention;
   return state;
 }
 
-// This class detects a retention that the running module does not read, by comparing the state that
-// the author meant with the state that Tempo applies. It borrows the files.
+// Detects a retention that the running module does not read, by comparing the intended state with
+// the state that Tempo applies. Borrows the files.
 class UnreadRetention {
  public:
   explicit UnreadRetention(const ParsedSetup& files) : files_(files) {
     if (files.is_too_large() || !files.deletes_traces()) return;
-    applied_ = files.state();
-    meant_ = as_meant(applied_);
+    applied_ = files.retention_and_storage();
+    intended_ = with_intended_retention(applied_);
   }
 
   // Returns a cause that borrows from this object, or nullopt if no tenant loses traces.
   [[nodiscard]] std::optional<LossCause> cause() const {
-    if (meant_.of_process.is_same(applied_.of_process)) return std::nullopt;
-    // A Tempo that cannot load its files does not start, and so deletes nothing.
+    if (intended_.of_process.is_same(applied_.of_process)) return std::nullopt;
+    // Tempo does not start if it cannot load its files, and so deletes nothing.
     if (files_.is_broken()) return std::nullopt;
-    const std::vector<LossCause> causes = find_loss_causes(meant_, applied_);
+    const std::vector<LossCause> causes = find_loss_causes(intended_, applied_);
     if (causes.empty()) return std::nullopt;
-    const std::string_view why_uncertain = causes.front().missing;  // Empty for a certain loss.
-    // The meant retention is hidden from the user, who may have no right to read tempo.yaml.
-    return LossCause{.before = &meant_.of_process,
+    const std::string_view uncertainty_reason =
+        causes.front().missing;  // Empty for a certain loss.
+    // The intended retention is hidden from the user, who may have no right to read tempo.yaml.
+    return LossCause{.before = &intended_.of_process,
                      .after = &applied_.of_process,
-                     .missing = why_uncertain,
+                     .missing = uncertainty_reason,
                      .evidence = {Evidence::certain_if_strict},
                      .hidden = {.before = true}};
   }
@@ -97,14 +98,14 @@ class UnreadRetention {
  private:
   const ParsedSetup& files_;
   RetentionAndStorage applied_;
-  RetentionAndStorage meant_;
+  RetentionAndStorage intended_;
 };
 
-// A setting matters only to a workload that runs the module which uses it. Multitenancy
-// matters to every workload.
+// Drops the causes about settings that none of the workload's modules uses. Multitenancy affects
+// every workload.
 void drop_causes_without_effect(const ParsedSetup& workload, std::vector<LossCause>& causes) {
   const bool deletes_traces = workload.deletes_traces();
-  const bool uses_storage = workload.runs(tempo::module::store);
+  const bool uses_storage = workload.runs_any_of(tempo::module::store);
   std::erase_if(causes, [&](const LossCause& cause) {
     if (cause.kind == LossCause::Kind::multitenancy) return false;
     return cause.is_about_retention() ? !deletes_traces : !uses_storage;
@@ -124,16 +125,16 @@ void hide_contents_of_stored_files(LossCause& cause) {
                   .tenant = !cause.tenant.empty()};
 }
 
-// Returns whether the request itself gives a flag another value.
+// Returns whether the cause is a pod flag whose value the request changes.
 bool is_edit_of_pod_flag(const LossCause& cause) {
   return !cause.is_about_volume() && is_set_by_pod_flag(*cause.before) &&
          is_set_by_pod_flag(*cause.after);
 }
 
 // Turns the causes into findings. Each finding records that it is about a workload, and whether it
-// rests on incomplete knowledge.
-std::vector<Loss> losses_in_workload(const Model& model, const ChangeContext& context,
-                                     std::vector<LossCause> causes) {
+// is based on incomplete knowledge.
+std::vector<Loss> build_workload_loss_findings(const Model& model, const ChangeContext& context,
+                                               std::vector<LossCause> causes) {
   for (LossCause& cause : causes) {
     cause.evidence.add(Evidence::workload);
     if (!cause.is_certain()) cause.evidence.add(Evidence::incomplete);
@@ -141,13 +142,13 @@ std::vector<Loss> losses_in_workload(const Model& model, const ChangeContext& co
   return build_loss_findings(model, context, std::move(causes));
 }
 
-// Returns the losses from changed settings, or none if a new file cannot be parsed. The retentions
-// are compared as they are meant, because UnreadRetention reports a retention that is not read.
-std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& context,
-                                   const ParsedSetup& before, const ParsedSetup& after) {
+// Returns the losses from changed settings, or none if a new file cannot be parsed. The intended
+// retentions are compared, because UnreadRetention separately reports one that Tempo does not read.
+std::vector<Loss> find_losses_from_update(const Model& model, const ChangeContext& context,
+                                          const ParsedSetup& before, const ParsedSetup& after) {
   if (after.is_unreadable()) return {};
-  const RetentionAndStorage old_state = as_meant(before.state());
-  const RetentionAndStorage new_state = as_meant(after.state());
+  const RetentionAndStorage old_state = with_intended_retention(before.retention_and_storage());
+  const RetentionAndStorage new_state = with_intended_retention(after.retention_and_storage());
   std::vector<LossCause> causes = find_loss_causes(old_state, new_state, context.namespace_name);
   drop_causes_without_effect(after, causes);
   for (LossCause& cause : causes) {
@@ -155,32 +156,36 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
     // No review of a ConfigMap sees a flag, so this is the only chance to refuse the edit.
     if (is_edit_of_pod_flag(cause)) cause.evidence.add(Evidence::certain_if_strict);
   }
-  return losses_in_workload(model, context, std::move(causes));
+  return build_workload_loss_findings(model, context, std::move(causes));
 }
 
-// Returns null if Tempo may read an overrides file that was not seen.
-const tempo::OverridesJudgement* known_tenants_of(const ParsedSetup& setup) {
-  if (setup.tenants() != nullptr) return setup.tenants();
-  const Setting path = setup.state().overrides_path;
+// Returns the parsed overrides, which are empty if Tempo has no overrides file. Returns null if
+// Tempo may read an overrides file that the webhook has not seen.
+const tempo::OverridesJudgement* find_known_overrides(const ParsedSetup& setup) {
+  if (setup.overrides() != nullptr) return setup.overrides();
+  const Setting path = setup.retention_and_storage().overrides_path;
   return path.is_known() && path.text.empty() ? &tenants_without_a_file() : nullptr;
 }
 
 // Adds a finding if a tenant loses its rate limit, so that Tempo refuses its spans. The review of
 // the ConfigMap usually finds that. But kustomize creates a new ConfigMap for each edit, and then
 // only the workload's update shows both the old and the new overrides.
-void add_lost_rate(const Model& model, const ChangeContext& context, const ParsedSetup& before,
-                   const ParsedSetup& after, std::vector<Loss>& losses) {
+void report_lost_rate_limit(const Model& model, const ChangeContext& context,
+                            const ParsedSetup& before, const ParsedSetup& after,
+                            std::vector<Loss>& losses) {
   const FindingCollector collector(model, context.now, context.namespace_name, context.write);
-  if (after.tenants() == nullptr) return;
-  const tempo::OverridesJudgement* old_tenants = known_tenants_of(before);
-  if (old_tenants == nullptr) return;
+  if (after.overrides() == nullptr) return;
+  const tempo::OverridesJudgement* old_overrides = find_known_overrides(before);
+  if (old_overrides == nullptr) return;
   // Only the distributor applies rate limits.
-  if (!after.runs(tempo::module::distributor)) return;
-  // The new ConfigMap already got a warning when it was created. Only a refusal adds anything here.
+  if (!after.runs_any_of(tempo::module::distributor)) return;
+  // The new ConfigMap got a warning when it was created, so this finding is only useful as a
+  // refusal.
   if (collector.enforcement_of({Evidence::outage, Evidence::workload}) !=
       Enforcement::refused_until_confirmed)
     return;
-  for (const tempo::Tenant* tenant : tenants_that_lose_their_rate(*old_tenants, *after.tenants())) {
+  for (const tempo::Tenant* tenant :
+       tenants_that_lose_their_rate(*old_overrides, *after.overrides())) {
     Diagnostic problem = lost_rate(*tenant);
     if (collector.suppresses(problem)) continue;
     // Only the first tenant is reported. Its name is from a stored file, so its line is given
@@ -194,12 +199,12 @@ void add_lost_rate(const Model& model, const ChangeContext& context, const Parse
 }
 
 // Adds a finding if the new pods would not read the retention in their tempo.yaml.
-void add_unread_retention(const Model& model, const ChangeContext& context,
-                          const ParsedSetup& after, std::vector<Loss>& losses) {
+void report_unread_retention(const Model& model, const ChangeContext& context,
+                             const ParsedSetup& after, std::vector<Loss>& losses) {
   const UnreadRetention unread(after);
   const auto cause = unread.cause();
   if (!cause) return;
-  losses.push_back(losses_in_workload(model, context, {*cause}).front());
+  losses.push_back(build_workload_loss_findings(model, context, {*cause}).front());
   Diagnostic& problem = losses.back().finding.what;
   problem.message = unread.message() + "; older traces would be deleted";
   problem.detail = Detail::unread_retention;
@@ -207,9 +212,9 @@ void add_unread_retention(const Model& model, const ChangeContext& context,
 }
 
 // Parses the stored files that a workload mounts. During an upgrade, even the new workload may
-// mount a tempo.yaml for the Tempo that still runs. Is::running therefore tries older versions too.
+// mount a tempo.yaml for the version that still runs, so Stage::running tries older versions too.
 ParsedSetup parse_mounted_setup(const Model& model, const Setup& setup, SharedWork work) {
-  return ParsedSetup(model, setup, ParsedSetup::Is::running, work);
+  return ParsedSetup(model, setup, ParsedSetup::Stage::running, work);
 }
 
 // Returns the losses, or nullopt if the files are too large.
@@ -221,12 +226,12 @@ std::optional<std::vector<Loss>> compare_workloads(const Model& model, const Cha
   if (change.before != nullptr) {
     const ParsedSetup before = parse_mounted_setup(model, *change.before, work);
     if (before.is_too_large()) return std::nullopt;
-    losses = losses_by_update(model, context, before, after);
-    add_lost_rate(model, context, before, after, losses);
+    losses = find_losses_from_update(model, context, before, after);
+    report_lost_rate_limit(model, context, before, after, losses);
   }
   // Only Tempo 2 has both a compactor and a backend worker, whose retentions can be mixed up.
   if (change.after.version->version < tempo::Version::v3_0)
-    add_unread_retention(model, context, after, losses);
+    report_unread_retention(model, context, after, losses);
   return losses;
 }
 
@@ -240,9 +245,9 @@ std::string take_overrides_files(Setup& setup) {
   return bytes;
 }
 
-// This is the second try for files that are too large. If the overrides are unchanged, only
-// tempo.yaml and the flags can cause a loss, so it compares those alone, with a fresh budget of
-// work. Returns nullopt if the overrides differ, or the rest is still too large.
+// Retries a comparison whose files were too large. If the overrides are unchanged, only tempo.yaml
+// and the flags can cause a loss, so only those are compared, with a fresh work budget. Returns
+// nullopt if the overrides differ, or if the rest is still too large.
 std::optional<std::vector<Loss>> compare_without_overrides(const Model& model,
                                                            const ChangeContext& context,
                                                            const WorkloadChange& change) {
@@ -269,15 +274,16 @@ bool have_same_settings(const Setup& before, const Setup& after) {
 
 // Appends the keys and values of the JSON to `text`, as input for a digest. The recursion is safe,
 // because the parser of the request limits the depth.
-void append_values(kube::JsonValue value, std::string& text) {
+void append_json_for_digest(kube::JsonValue value, std::string& text) {
   text += value.string_or_empty();
   if (const auto number = value.integer()) text += std::to_string(*number);
   if (value.boolean() == true) text += "true";
-  for (const auto& [key, member] : value) append_values(member, text.append(key).append(1, '\1'));
+  for (const auto& [key, member] : value)
+    append_json_for_digest(member, text.append(key).append(1, '\1'));
   text += '\0';
 }
 
-ChangeContext context_of_write(const Question& question) {
+ChangeContext make_change_context(const Question& question) {
   return {.namespace_name = question.request.namespace_name,
           .writer = {},
           .now = question.now,
@@ -287,16 +293,14 @@ ChangeContext context_of_write(const Question& question) {
 
 }  // namespace
 
-// Returns a finding for each loss that the write of a workload causes. `question` has the admission
-// request, and `work` has the request's budget of work.
 std::vector<Loss> find_workload_losses(const Policy& policy, const Question& question,
                                        const WorkloadChange& change, SharedWork work) {
   const Model& model = policy.model();
   if (model.loss_mode == Mode::off) return {};
-  ChangeContext context = context_of_write(question);
-  // A user confirms an intended loss by naming the new value in the policy. If that value is
-  // hidden, the user names this digest of the new pod's settings instead.
-  context.digest_of_write = crypto::sha256_hex(change.pod);
+  ChangeContext context = make_change_context(question);
+  // A user confirms an intended loss by writing the new value into the policy. If that value is
+  // hidden, the user writes this digest of the new pod's settings instead.
+  context.digest_of_write = crypto::sha256_hex(change.pod_settings);
   auto losses = compare_workloads(model, context, change, work);
   if (!losses) losses = compare_without_overrides(model, context, change);
   if (losses) return *std::move(losses);
@@ -307,22 +311,20 @@ std::vector<Loss> find_workload_losses(const Policy& policy, const Question& que
   return make_too_large_losses(policy, question);
 }
 
-// Returns one finding, which says that the files are too large to compare. A user can confirm the
-// change by the digest of the workload's whole spec.
+// A user can confirm this finding with the digest of the workload's whole spec.
 std::vector<Loss> make_too_large_losses(const Policy& policy, const Question& question) {
   if (policy.model().loss_mode == Mode::off) return {};
-  ChangeContext context = context_of_write(question);
+  ChangeContext context = make_change_context(question);
   std::string spec;
-  append_values(question.request.object.json()["spec"], spec);
+  append_json_for_digest(question.request.object.json()["spec"], spec);
   context.digest_of_write = crypto::sha256_hex(spec);
-  return losses_in_workload(policy.model(), context, {cause_for_oversized_files()});
+  return build_workload_loss_findings(policy.model(), context, {cause_for_oversized_files()});
 }
 
-// Checks a single setup for a retention that is not read. The finding gets the code of `info`.
 std::optional<Diagnostic> check_unread_retention(const Policy& policy, const Setup& setup,
                                                  const FindingInfo& info, SharedWork work) {
-  // The question is what this very version does with tempo.yaml. Is::planned tries no older one.
-  const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::planned, work);
+  // Only this exact version's handling of tempo.yaml matters, so Stage::planned tries no older one.
+  const ParsedSetup files(policy.model(), setup, ParsedSetup::Stage::planned, work);
   const UnreadRetention unread(files);
   if (!unread.cause()) return std::nullopt;
   return diagnostic(info, Position(), unread.message(),

@@ -1,8 +1,8 @@
 // To check tempo.yaml, the program needs facts that are not in the file, such as Tempo's version.
-// These functions tell what the policy assumes about such facts. Some also consult two other
+// These functions return the policy's assumptions about such facts. Some also use two other
 // sources:
-//   - a Setup has what the manifests show of one Tempo: its image, flags and files;
-//   - Terms have what the user states on the command line, such as Tempo's version.
+//   - `Setup`: the image, flags and files of one Tempo installation, from its manifests;
+//   - `Terms`: the user's command-line options, such as Tempo's version.
 #pragma once
 
 #include <optional>
@@ -21,10 +21,10 @@
 namespace tempo_admission::policy {
 
 // Returns the versions of Tempo for which tempo.yaml is checked: one for each rule that may apply,
-// because each rule can name its own version. If no rule applies, returns a single version.
+// because each rule can specify a version. If no rule applies, returns a single version.
 //
-// The last two arguments describe the ConfigMap that will hold tempo.yaml: its name and labels, and
-// its namespace. They decide which rules apply. An empty part is unknown, and excludes no rule.
+// The last two arguments give the name, labels and namespace of the ConfigMap that will hold
+// tempo.yaml. They decide which rules apply. An empty part is unknown, and matches every rule.
 [[nodiscard]] std::vector<ChosenVersion> choose_config_versions(
     const Policy& policy, const Setup& setup, const Terms& terms,
     const kube::PlannedObject& config_map = {}, std::string_view namespace_name = {});
@@ -34,12 +34,13 @@ namespace tempo_admission::policy {
                                               const Terms& terms);
 
 // Returns the ConfigMap keys under which the policy expects a kind of file, such as
-// "overrides.yaml" for the per-tenant overrides. The result has one key for each active rule of
-// that `format`, in the policy's order. If a rule lists several keys, the first is its main key.
+// "overrides.yaml" for the per-tenant overrides. The result has the first key of each active rule
+// for that `format`, in the policy's order.
 [[nodiscard]] std::vector<std::string> list_primary_data_keys(const Policy& policy,
                                                               TextFormat format);
 
-// The same for a ConfigMap: of each rule, the first key that its `data` has.
+// Returns, for each active rule for `format`, the first of the rule's keys that exists in the
+// ConfigMap's `data`.
 [[nodiscard]] std::vector<std::string> list_present_data_keys(const Policy& policy,
                                                               TextFormat format,
                                                               const kube::Object& config_map);

@@ -1,8 +1,9 @@
 // A file that Tempo 2.10 loads may stop Tempo 3.0, so each check must first choose a version. A
 // ChosenVersion holds that choice and its reason.
 //
-// The "release" is the Tempo that the user really runs. A "version" is a Tempo whose fields this
-// program knows. The two may differ: release 2.3 is checked as version 2.4, the oldest known one.
+// The "release" is the Tempo release that the user really runs. A "version" is a release whose
+// fields this program knows. The two may differ: release 2.3 is checked as version 2.4, the oldest
+// known one.
 #pragma once
 
 #include <array>
@@ -19,17 +20,17 @@
 
 namespace tempo_admission::policy {
 
-// Says where the release was named.
+// The source of the information about which Tempo release runs.
 enum class VersionSource : std::uint8_t {
   flag,      // The user passed --tempo-version.
-  rule,      // The policy or one of its rules names the release.
+  rule,      // The policy or one of its rules specifies the release.
   label,     // The ConfigMap has a version label.
-  image,     // The tag of Tempo's image names the release.
-  fallback,  // Nothing names the release, so the policy's default applies.
+  image,     // The tag of Tempo's image shows the release.
+  fallback,  // The release is not specified, so the policy's default applies.
   unknown    // There is no default either, so the newest of the possible versions is chosen.
 };
 
-// Returns the name in reports and logs.
+// Returns the name that reports and logs use for the source.
 [[nodiscard]] constexpr std::string_view to_string(VersionSource source) {
   constexpr std::array names = {"flag", "rule", "label", "image", "default", "unknown"};
   return names.at(static_cast<std::size_t>(source));
@@ -43,26 +44,26 @@ struct ChosenVersion {
   std::optional<Diagnostic> doubt;
   // If the source is `unknown`, these versions may run as well. They are in ascending order.
   std::vector<tempo::Version> other_versions;
-  // This is the label or image tag that has caused `doubt`, such as "latest". If an update keeps
-  // this text, the doubt is not new.
+  // The label or image tag that caused `doubt`, such as "latest". If an update leaves it unchanged,
+  // the finding in `doubt` is not new.
   std::string doubted = {};
 
-  // This program may not know the release's minor (the 2.3 of 2.3.1). These two members then say
-  // whether the release is newer or older than `version`.
+  // If this program does not know the release's minor version (the 2.3 of 2.3.1), one of these
+  // members is true, depending on whether the release is newer or older than `version`.
   bool is_newer = false;
   bool is_older = false;
-  // A release of a known minor may still have more fields than `version`. Any value but `no` says
-  // why, for example because the release is a later patch.
+  // Even if its minor version is known, the release may have more fields than `version`. Any value
+  // except `no` gives the reason, for example that the release is a later patch.
   tempo::Later later = tempo::Later::no;
-  // This is true if the release may be of an unknown minor: it is newer or older, or its label is
-  // as vague as "latest". No automatic fix is offered for such a release.
+  // True if the release's minor version may be unknown to this program: the release is newer or
+  // older, or its label is vague, like "latest". No automatic fix is offered for such a release.
   bool is_foreign = false;
 
   // The user's tempo.yaml sets enable_legacy_overrides. Together with the version, that setting
   // decides whether Tempo accepts overrides in their old, flat format.
   bool enables_legacy = false;
 
-  // Returns this choice as an input for the parsers of Tempo's files. No flags of Tempo are set.
+  // Returns this choice as options for the parsers of Tempo's files, without any of Tempo's flags.
   [[nodiscard]] tempo::TempoProcess process() const {
     return {.version = version,
             .is_newer = is_newer,
@@ -77,7 +78,7 @@ struct ChosenVersion {
     return version == other.version && other_versions == other.other_versions &&
            is_newer == other.is_newer && is_older == other.is_older && later == other.later;
   }
-  // Returns whether an overrides file gets the same verdict too.
+  // Returns whether both tempo.yaml and the overrides file get the same verdict under both choices.
   [[nodiscard]] bool is_same(const ChosenVersion& other) const {
     return is_same_release(other) && enables_legacy == other.enables_legacy;
   }

@@ -1,5 +1,5 @@
-// Tells a user in words all that a policy can refuse or patch. The commands `policy validate` and
-// `scan` and the server's log use this summary. One line of it is:
+// Summarizes everything that a policy can refuse or patch. The commands `policy validate` and
+// `scan` and the server's log print this summary. An example of one line is:
 //
 //   tenants/overrides: enforce in all: refuses a bad overrides.yaml
 #pragma once
@@ -16,10 +16,10 @@ namespace tempo_admission::policy {
 // An effect is one line of the summary. A rule whose mode differs between namespaces has a line for
 // each mode.
 struct PolicyEffect {
-  std::string name;  // This names a part of the policy, such as "tenants/overrides" or "retention".
-  Mode mode = Mode::off;   // The modes are off, audit, warn and enforce.
-  std::string namespaces;  // This is "all", or a list of the first few namespaces.
-  std::string action;      // An example is "refuses a bad overrides.yaml".
+  std::string name;  // A part of the policy, such as "tenants/overrides" or "retention".
+  Mode mode = Mode::off;
+  std::string namespaces;  // Either "all", or a list of the first few namespaces.
+  std::string action;      // For example, "refuses a bad overrides.yaml".
   // If the effect comes from a limit on a setting, this is the limit in short form, such as
   // "ingestion.rate_limit_bytes max 50MB". It is empty for other effects, and in the mode off.
   std::string limit = {};

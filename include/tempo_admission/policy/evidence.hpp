@@ -1,6 +1,6 @@
-// The same fault should not always refuse a write. For example, an old error in one tenant's
+// The same error should not always refuse a write. For example, an old error in one tenant's
 // settings must not block the edit of another tenant. So a rule attaches evidence to each finding:
-// facts such as "the fault is old" or "the fault is uncertain". The rule only states the facts.
+// facts such as "the error is old" or "the error is uncertain". The rule only states the facts.
 // FindingCollector later turns them into a refusal or a warning.
 #pragma once
 
@@ -12,15 +12,15 @@ namespace tempo_admission::policy {
 
 // A finding can have several of these facts at once. A finding with none is new and certain.
 enum class Evidence : std::uint8_t {
-  // Is the fault certain?
+  // Is the problem certain?
 
   // The review could not see an input that matters, such as a mounted ConfigMap. The finding
   // only warns, unless the policy has `strictUpdates`.
   incomplete,
-  // No review can tell whether the change loses traces, as when a bucket's name becomes ${BUCKET}.
-  // With `strictUpdates`, that counts as a certain loss.
+  // No review can determine whether the change loses traces, for example because a bucket's name
+  // becomes ${BUCKET}. With `strictUpdates`, that counts as a certain loss.
   certain_if_strict,
-  // The fault exists only if Tempo runs with -config.expand-env, or only if it runs without.
+  // The problem exists only if Tempo runs with -config.expand-env, or only if it runs without.
   one_reading,
   // No rule selects the object. Its files merely look like Tempo's.
   unlabelled,
@@ -29,21 +29,23 @@ enum class Evidence : std::uint8_t {
 
   advice,               // The finding is worth knowing, but this write breaks nothing.
   unchecked_secret,     // A file is in a Secret, and no rule checks Secrets.
-  patched_if_enforced,  // A rule that only warns or audits would repair the Service by its patch.
+  patched_if_enforced,  // The rule only warns or audits. If enforced, it would patch the Service.
 
-  // Does the stored object already have the fault?
+  // Does the stored object already have the problem?
 
-  old,             // This is the usual case. The write passes.
-  kept_by_edit,    // The write edits the faulty tenant, and so must correct that tenant's errors.
-  improved,        // The write edits the faulty tenant, but only improves it, as a throttle does.
-  just_corrected,  // The last change removed the fault, and another user would undo that change.
-  no_worse,        // The fault is worth a reminder at each write, as a nearly full ConfigMap is.
-  old_annotation,  // The fault is in the annotations of a Service.
+  old,             // The stored object has the same problem, so the write passes.
+  kept_by_edit,    // The write edits the affected tenant, and so must fix that tenant's errors.
+  improved,        // The write only improves the affected tenant, for example by throttling it.
+  just_corrected,  // The last change fixed the problem, and another user is reverting that change.
+  no_worse,        // The problem does not get worse but still warns, like a nearly full ConfigMap.
+  old_annotation,  // The stored Service has the same problem in its annotations.
 
   // Does the write lose traces?
 
-  outage,     // Tempo would start to refuse all spans of a tenant.
-  undo,       // The write only takes back the last change. Its own writer may break a limit so.
+  outage,  // Tempo would start to refuse all spans of a tenant.
+  // The write only reverts the last change, so it needs no confirmation. If the same user made that
+  // change, the write may also violate a limit.
+  undo,
   confirmed,  // The user has declared in the policy that this loss is intended.
   // Tempo has two files: tempo.yaml and the per-tenant overrides. A write may hold only one file.
   // The ConfigMap with the other file is then the "neighbour".
@@ -52,15 +54,15 @@ enum class Evidence : std::uint8_t {
 
   // Does a retention break a limit of the policy, such as "at least 10d"?
 
-  retention_limit,  // Every such finding has this fact.
-  inherited,        // In addition, the retention follows from both of Tempo's files together.
-  fetched_file,     // One of the two files was fetched from the cluster. Advice can have this too.
+  retention_limit,  // Every finding about a violated retention limit has this evidence.
+  inherited,        // The retention results from tempo.yaml and the overrides file together.
+  fetched_file,     // The finding depends on a file that was fetched from the cluster.
 
   // Does the write start pods?
 
   // A pod template was checked together with the ConfigMaps that are stored now.
   workload,
-  // A refusal would save no healthy pod, for example because the old pods are already failing.
+  // A refusal would not protect any healthy pod, for example because the old pods are failing.
   protects_no_pod,
   // The pods seem to expect a new tempo.yaml, but the cluster still has the old file.
   awaits_config_map
@@ -74,7 +76,7 @@ class EvidenceSet {
   }
 
   constexpr void add(Evidence evidence) { bits_ |= bit_of(evidence); }
-  constexpr void add(EvidenceSet more) { bits_ |= more.bits_; }
+  constexpr void add(EvidenceSet other) { bits_ |= other.bits_; }
   [[nodiscard]] constexpr bool has(Evidence evidence) const {
     return (bits_ & bit_of(evidence)) != 0;
   }
@@ -88,11 +90,11 @@ class EvidenceSet {
   unsigned bits_ = 0;
 };
 
-[[nodiscard]] constexpr EvidenceSet evidence_if(bool holds, Evidence evidence) {
-  return holds ? EvidenceSet{evidence} : EvidenceSet();
+[[nodiscard]] constexpr EvidenceSet evidence_if(bool condition, Evidence evidence) {
+  return condition ? EvidenceSet{evidence} : EvidenceSet();
 }
 
-// An excuse says why a violation does not refuse a write.
+// The reason why a violation does not refuse a write.
 enum class Excuse : std::uint8_t {
   none,
   ratchet,
@@ -100,9 +102,9 @@ enum class Excuse : std::uint8_t {
   suppression,
   undo,
   improvement,
-  severity,       // The code is a warning under this policy.
-  failing_pods,   // A refusal would save no healthy pod.
-  never_refused,  // This kind of write only warns, as the removal of an entry does.
+  severity,       // The finding's code is only a warning under this policy.
+  failing_pods,   // A refusal would not protect any healthy pod.
+  never_refused,  // This kind of write, such as removing a tenant's entry, only ever warns.
   dry_run,
   uncertain,
   unlabelled,
@@ -111,11 +113,11 @@ enum class Excuse : std::uint8_t {
   exempt_user
 };
 
-// Returns the word for the log and the audit annotation.
+// Returns the excuse's name as it appears in the log and the audit annotation.
 [[nodiscard]] std::string_view to_string(Excuse excuse);
 
-// Says whether the API server will store the object, or only tries the write. Evidence from other
-// objects weighs less in a dry run, because their updates have not been stored either.
+// Whether the API server will store the object, or only performs a dry run. Evidence from other
+// objects counts for less in a dry run, because their updates have not been stored either.
 enum class Write : bool { stored, dry_run };
 
 }  // namespace tempo_admission::policy

@@ -1,4 +1,4 @@
-// What a policy lets pass on purpose, in words for the reader of a report.
+// Describes, for reports, the exceptions that a policy makes on purpose.
 #pragma once
 
 #include <chrono>
@@ -18,26 +18,28 @@ struct PolicyException {
   std::string_view kind;  // "exempt user", "exempt namespace", "suppression" or "limit"
   std::string subject;
   std::string reason = {};
-  std::string until = {};  // the last day, or empty
+  std::string until = {};  // The last day on which the exception applies, or empty.
 };
 
-// A group is named as "group NAME".
+// Returns the users and groups that the policy exempts. A group is listed as "group NAME".
 [[nodiscard]] std::vector<std::string> exempt_users(const Policy& policy);
 
-// The suppressions that have turned off some finding. Borrows the policy.
+// Tracks which of the policy's suppressions have suppressed a finding. Borrows the policy.
 class UsedSuppressions {
  public:
   UsedSuppressions(const Policy& policy, std::optional<std::chrono::sys_seconds> now)
       : model_(policy.model()), now_(now) {}
 
   void add(const Diagnostic& suppressed, std::string_view reason, std::string_view namespace_name);
-  // For suppressed findings that were only counted: any suppression of the namespace may have them.
+  // Marks every suppression that is active in the namespace as used. Call this if some suppressed
+  // findings were only counted, because any of these suppressions may have matched them.
   void add_unlisted(std::string_view namespace_name);
-  // In policy order.
+  // Returns the used suppressions, in the policy's order.
   [[nodiscard]] std::vector<PolicyException> exceptions() const;
 
  private:
-  [[nodiscard]] bool holds_in(std::size_t index, std::string_view namespace_name) const;
+  [[nodiscard]] bool is_active_in_namespace(std::size_t index,
+                                            std::string_view namespace_name) const;
 
   const Model& model_;
   std::optional<std::chrono::sys_seconds> now_;

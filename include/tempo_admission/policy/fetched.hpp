@@ -11,7 +11,7 @@ namespace tempo_admission::policy {
 
 // Holds one ConfigMap, or the reason why it could not be fetched.
 struct FetchedConfigMap {
-  // This is the whole ConfigMap, or "" after a failure. The webhook's answer must never quote it:
+  // The whole ConfigMap, or "" after a failure. The webhook's answer must never quote it, because
   // any pod can send a review, even without the right to read this ConfigMap.
   std::string json = {};
   // After a failure, this gives the reason as the end of a sentence, such as "it does not exist".

@@ -13,18 +13,19 @@
 
 namespace tempo_admission::policy {
 
-// The webhook's answer must quote nothing of this ConfigMap. Any pod can call the webhook, and that
+// The webhook's answer must never quote a fetched ConfigMap. Any pod can call the webhook, and that
 // pod may have no right to read the ConfigMap.
 class FetchedObject {
  public:
-  // Parses the ConfigMap of this name. `fetched` has the API server's answers for this request.
+  // Parses the ConfigMap `name` from `fetched`, which has the API server's responses for this
+  // review.
   FetchedObject(const Fetched& fetched, std::string_view name);
 
   // Returns the ConfigMap. Its present() is false if it could not be fetched or parsed.
   [[nodiscard]] const kube::Object& object() const { return object_; }
   // Returns why the object is not present, for example "it does not exist".
   [[nodiscard]] const std::string& failure() const { return failure_; }
-  // Returns whether the API server has said that the ConfigMap does not exist.
+  // Returns whether the API server reported that the ConfigMap does not exist.
   [[nodiscard]] bool is_absent() const { return is_absent_; }
 
  private:
@@ -34,9 +35,9 @@ class FetchedObject {
   bool is_absent_ = false;
 };
 
-// Returns the file at the ConfigMap's key KEY, or else the unpacked file at KEY.gz. Returns nullopt
-// if the file is missing or cannot be unpacked within `limits`. The caller must set
-// `limits.effort`, the request's budget of CPU work.
+// Returns the file at `key` in the ConfigMap, or else the decompressed file at `key` + ".gz".
+// Returns nullopt if the file is missing or cannot be decompressed within `limits`. The caller must
+// set `limits.effort` to the request's work budget.
 [[nodiscard]] std::optional<std::string> read_config_map_file(const kube::Object& config_map,
                                                               const std::string& key,
                                                               const yaml::Limits& limits);

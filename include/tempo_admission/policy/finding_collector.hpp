@@ -1,11 +1,11 @@
-// A rule only reports a finding. FindingCollector decides what the finding does, from:
-//  - the policy's severities, which make each code of a finding an error or a warning;
+// Rules only report findings. FindingCollector decides the effect of each finding, based on:
+//  - the policy's severities, which make each finding code an error or a warning;
 //  - the policy's suppressions, which turn a code off, for example for one tenant;
-//  - the evidence, which is what the rule knows about its finding. For example, an error only warns
-//    if the evidence says that the stored object already had the same fault.
+//  - the evidence, which holds the facts that the rule knows about its finding. For example, an
+//    error only warns if the stored object already had the same error.
 //
-// A finding also has a mode. Only an error in the mode enforce refuses a write. A fault that stops
-// Tempo is an error whatever the severities and suppressions say.
+// A finding also has a mode. Only an error in enforce mode refuses a write. A problem that stops
+// Tempo is always an error, regardless of severities and suppressions.
 #pragma once
 
 #include <chrono>
@@ -24,7 +24,7 @@
 
 namespace tempo_admission::policy {
 
-// The enforcement says what evidence does to the severity of a finding.
+// The effect that a finding's evidence has on its severity.
 enum class Enforcement : std::uint8_t {
   // The finding has the severity of its code.
   by_severity,
@@ -35,10 +35,10 @@ enum class Enforcement : std::uint8_t {
   warn
 };
 
-// A Handling says how a finding is matched with the policy's suppressions.
+// Controls how a finding is matched against the policy's suppressions.
 struct Handling {
-  // A suppression can be limited to the path of a field. If this path is set, it is matched instead
-  // of the finding's own.
+  // A suppression can be limited to the path of a field. If this member is set, suppressions are
+  // matched against it instead of the finding's path.
   std::string_view path = {};
   // For a finding about lost traces, the caller looks up the suppression that confirms the loss as
   // intended, and passes it here. No other suppression applies to such a finding.
@@ -53,9 +53,9 @@ class FindingCollector {
   static constexpr std::size_t max_listed_suppressed = 100;
 
   // Borrows `model` and the name of the checked object's namespace. If `now` is nullopt, every
-  // suppression with an end date counts as expired. `write` says whether the request is a dry run.
-  // A dry run has not stored the other objects of the same change, so some findings that depend on
-  // those objects only warn.
+  // suppression with an end date counts as expired. `write` specifies whether the request is a dry
+  // run. A dry run has not stored the other objects of the same change, so some findings that
+  // depend on those objects only warn.
   FindingCollector(const Model& model, std::optional<std::chrono::sys_seconds> now,
                    std::string_view namespace_name = {}, Write write = Write::stored)
       : model_(model), now_(now), namespace_name_(namespace_name), write_(write) {}
@@ -64,18 +64,19 @@ class FindingCollector {
   // `mode` is the policy's mode for such writes, `workloadMode` or `operatorMode`.
   [[nodiscard]] FindingCollector for_rollout(Mode mode) const;
 
-  // Returns the finding's mode, which changes only in a collector from for_rollout():
-  //  - a fault that stops Tempo takes the rollout's mode;
-  //  - a loss of traces keeps its own mode, if the rollout's mode is warn or enforce;
+  // Returns the finding's effective mode. Only a collector from for_rollout() changes the mode:
+  //  - a problem that stops Tempo takes the rollout's mode;
+  //  - a loss of traces keeps its mode, if the rollout's mode is warn or enforce;
   //  - any other finding takes the milder of the two modes.
   [[nodiscard]] Mode mode_in_rollout(const Finding& finding) const;
 
-  // Sets the finding's severity and mode, and marks a fault that the stored object already had.
-  // add() calls this. Call it again after you add evidence to a finding.
+  // Sets the finding's severity and mode, and marks the problem as old if the stored object already
+  // had it. add() calls this. Call it again after you add evidence to a finding.
   void weigh(Finding& finding) const;
 
   // Adds the entry to `result.findings`, and returns true. An entry is a Finding, or a struct with
-  // a member `finding`. Returns false if the policy suppresses the finding or does not ask for it.
+  // a member `finding`. Returns false instead if the policy suppresses the finding, or if the
+  // finding is a notice that is reported only with `strictUpdates`.
   template <class Result>
   bool add(typename decltype(Result::findings)::value_type entry, Result& result,
            const Handling& handling = {}) const {
@@ -97,43 +98,44 @@ class FindingCollector {
     return false;
   }
 
-  // The functions below predict what add() would do, so that a caller can stop looking for more
-  // findings, or choose its words first. A Diagnostic is a finding's code, place and message.
+  // The functions below predict what add() would do, so that a caller can stop searching for more
+  // findings, or choose a message first. A Diagnostic is a finding's code, position and message.
   [[nodiscard]] Enforcement enforcement_of(EvidenceSet evidence) const;
   [[nodiscard]] Mode mode_of(Mode rule_mode, EvidenceSet evidence) const;
   [[nodiscard]] Severity severity_of(const Diagnostic& problem, EvidenceSet evidence = {}) const;
   [[nodiscard]] bool suppresses(const Diagnostic& problem) const;
 
-  // If a file has very many faults, only the first ones get a Diagnostic. Each of the others is an
-  // UnlistedFinding, which has no message but can still refuse the write.
+  // If a file has very many problems, only the first ones get a Diagnostic. Each of the others is
+  // an UnlistedFinding, which has no message but can still refuse the write.
   [[nodiscard]] Severity severity_of(const tempo::UnlistedFinding& problem) const;
   [[nodiscard]] bool suppresses(const tempo::UnlistedFinding& problem,
                                 std::string_view tenant) const;
 
   // Returns whether the code that `info` describes is an error under this policy.
   [[nodiscard]] bool is_error(const FindingInfo& info) const;
-  // Returns whether the policy's `severity` names the code, and so asks to see the finding.
+  // Returns whether the policy's `severity` setting has an entry for the problem's code.
   [[nodiscard]] bool has_severity_override(const Diagnostic& problem) const;
-  // Returns whether the problem is a named mistake whose severity the policy does not lower.
+  // Returns whether the problem is an unknown field that a recognized mistake explains
+  // (`is_named_mistake`), and the policy does not lower its severity to a warning.
   [[nodiscard]] bool is_upheld_mistake(const Diagnostic& problem) const;
   // Returns whether the code is an error, and is not suppressed for the tenant's field at `path`.
   [[nodiscard]] bool is_error_for(const FindingInfo& info, std::string_view tenant,
                                   std::string_view path = {}) const;
 
-  // A user who writes `defaults:` among the tenants creates a tenant of that name by mistake, and
-  // gets a finding that says so. Returns whether `problem` is a warning that merely follows from
-  // this mistake, such as that the tenant has no rate limit. The caller omits such a warning.
+  // A user who writes `defaults:` among the tenants accidentally creates a tenant of that name, and
+  // gets a finding about it. Returns whether `problem` is a warning that merely follows from this
+  // mistake, such as that the tenant has no rate limit. The caller omits such a warning.
   [[nodiscard]] bool follows_from_name(const Diagnostic& problem) const;
 
-  // Returns at most how many CPU instructions it takes to look for the suppression of one finding.
-  // Callers charge this cost to the request's budget of work.
+  // Returns an upper bound on the CPU instructions needed to search the suppressions for one
+  // finding. Callers charge this cost to the request's work budget.
   [[nodiscard]] std::uint64_t instructions() const;
 
  private:
   static Finding& finding_of_entry(Finding& finding) { return finding; }
   static Finding& finding_of_entry(auto& entry) { return entry.finding; }
-  // Some notices are only for a policy with `strictUpdates`. Returns true for such a notice under
-  // any other policy.
+  // Returns whether the finding is a notice that is reported only with `strictUpdates`, and the
+  // policy does not set that option.
   [[nodiscard]] bool is_unwanted_notice(EvidenceSet evidence) const;
   [[nodiscard]] const Suppression* find_matching_suppression(const Diagnostic& problem,
                                                              std::string_view namespace_name,

@@ -1,6 +1,5 @@
-// A finding is a problem that a rule of the policy has found in a file. These functions return keys
-// that say when two findings are the same. Callers use the keys to drop duplicates, and to tell an
-// old problem from a new problem.
+// These functions return keys that are equal if two findings are about the same problem. Callers
+// use the keys to drop duplicates, and to distinguish old problems from new ones.
 #pragma once
 
 #include <string>
@@ -24,8 +23,8 @@ namespace tempo_admission::policy {
   return std::tuple_cat(identity_across_rules(finding), std::tie(finding.rule, finding.mode));
 }
 
-// Some problems of an overrides file are reported only once, at a tenant that serves as an example.
-// Returns whether this is such a problem.
+// Returns whether the problem concerns the overrides file as a whole. Such a problem is reported
+// only once, at one tenant that serves as an example.
 [[nodiscard]] bool stands_for_whole_file(const Diagnostic& problem);
 
 // Returns a key that recognizes a problem before and after an edit of the file. The key leaves out

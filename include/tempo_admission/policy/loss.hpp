@@ -30,26 +30,25 @@ namespace tempo_admission::policy {
 struct Change {
   const Setup& before;
   const Setup& after;
-  std::string_view namespace_name = {};  // This is empty if it is not known.
-  // This names what generates Tempo's files: a Helm chart, or a kind of tempo-operator's resources
-  // such as TempoStack. It may be empty.
+  std::string_view namespace_name = {};  // Empty if it is not known.
+  // The tool that generates Tempo's files: the name of a Helm chart, or the kind of an operator
+  // resource, such as TempoStack. May be empty.
   std::string_view writer = {};
-  std::optional<std::chrono::sys_seconds> now = {};  // Confirmations expire by this clock.
+  std::optional<std::chrono::sys_seconds> now = {};  // Used to find expired confirmations.
   // The change keeps the files and only moves to a later Tempo. The user is assumed to remove any
   // setting that the later Tempo refuses.
   bool is_upgrade = false;
   // Tempo moves to another namespace, and so leaves its PersistentVolumeClaims behind.
   bool changes_namespace = false;
-  // An error in a new file may conceal a loss. A caller that does not report such errors itself
-  // sets this option. A newly broken file is then reported as a possible loss.
+  // Set this if the caller does not report errors in the new files. Such an error may conceal a
+  // loss, so a newly broken file is then reported as a possible loss.
   bool hides_errors = false;
   // The change adds these tenants. They could not send spans before, so they should have no traces
   // to lose.
   std::set<std::string, std::less<>> onboarded = {};
-  // This budget of work pays for reading both setups. If it does not suffice, the result is
-  // change/not-known.
+  // The work budget for parsing both setups. If it runs out, the result is change/not-known.
   Effort* effort = nullptr;
-  std::string_view release = {};  // This is the Helm release, or empty if it is not known.
+  std::string_view release = {};  // The Helm release, or empty if it is not known.
 
   // Returns whether a file of either setup comes from a Secret.
   [[nodiscard]] bool has_secret() const {
@@ -58,18 +57,19 @@ struct Change {
   }
 };
 
-// The message of a loss names this many tenants, and counts the others.
+// The message about a loss lists at most this many tenants, and counts the others.
 inline constexpr std::size_t max_tenants_in_loss = 3;
 
-// A Loss is the finding about one certain or possible loss, with what a caller needs to report it.
+// The finding about one certain or possible loss, with the details that a caller needs to report
+// it.
 struct Loss {
   Finding finding;
   // The finding's line and column refer to a file of the new setup. These two members give the kind
   // of that file, and its contents if they are known.
   TextFormat file = TextFormat::config;
   const Text* text = nullptr;
-  // The finding is about the retention of these tenants. "*" stands for every tenant without
-  // overrides of its own.
+  // The tenants whose retention the finding is about. "*" means all tenants that have no entry in
+  // the overrides file.
   std::vector<std::string> tenants = {};
   // If the user has confirmed the loss, this points to the confirming entry inside the policy. Pass
   // it to FindingCollector::add(), which then suppresses the finding.
@@ -82,16 +82,16 @@ struct Loss {
 // the policy has turned the check for losses off.
 [[nodiscard]] std::vector<Loss> decide(const Policy& policy, const Change& change);
 
-// Makes the finding of a possible loss, with this message and hint. Call this if the two setups are
-// not available for a comparison. Returns nullopt if the policy has turned the check for losses
-// off.
+// Returns a finding about a possible loss, with this message and hint. Call this if the two setups
+// are not available for a comparison. Returns nullopt if the policy has turned off the check for
+// losses.
 [[nodiscard]] std::optional<Loss> make_uncertain_loss(const Policy& policy,
                                                       std::string_view namespace_name,
                                                       std::optional<std::chrono::sys_seconds> now,
                                                       std::string message, std::string hint);
 
 // Returns whether the change may lose traces, even if the user has confirmed the loss. The command
-// `check --fix` asks this about its own edits of the user's files.
+// `check --fix` calls this to vet its own edits of the user's files.
 [[nodiscard]] bool may_lose_traces(const Policy& policy, const Change& change);
 
 [[nodiscard]] inline bool is_about_loss(const Diagnostic& problem) {

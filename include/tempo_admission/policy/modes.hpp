@@ -19,7 +19,7 @@ namespace tempo_admission::policy {
 
 // This is one entry of the policy's `namespaceModes`.
 struct NamespaceMode {
-  std::vector<std::string> namespaces;  // These are globs.
+  std::vector<std::string> namespaces;  // Globs that match namespace names.
   Mode mode = Mode::enforce;
 };
 
@@ -33,10 +33,10 @@ struct NamespaceMode {
 [[nodiscard]] Mode ceiling_of_unlisted(const Policy& policy);
 
 // Returns the policy as it applies in the namespace, with every mode capped at the ceiling. The
-// rules keep their indices. The result has no `namespaceModes` of its own.
+// rules keep their indices. The returned policy has no `namespaceModes`.
 [[nodiscard]] const Policy& in_namespace(const Policy& policy, std::string_view namespace_name);
-// Does the same for the namespace of a Question, which is a request to check an object. A file that
-// is checked outside a cluster may have no known namespace. No mode is lowered then.
+// Returns the policy as it applies in the namespace of the question's request. If the namespace is
+// unknown, as it can be for a file that is checked outside a cluster, no mode is lowered.
 [[nodiscard]] const Policy& in_namespace(const Policy& policy, const Question& question);
 // Returns the policy as if it had no `namespaceModes`.
 [[nodiscard]] const Policy& without_namespace_modes(const Policy& policy);
@@ -47,8 +47,8 @@ struct NamespaceMode {
 
 // Returns the strictest mode among all rules and checks of the policy, ignoring `namespaceModes`.
 [[nodiscard]] Mode strictest_mode(const Policy& policy);
-// Returns the highest ceiling of any namespace that these globs may match. An empty list
-// stands for all namespaces.
+// Returns the highest ceiling of any namespace that these globs may match. An empty list means all
+// namespaces.
 [[nodiscard]] Mode highest_ceiling(const Policy& policy,
                                    const std::vector<std::string>& namespaces);
 // Returns the strictest mode that is left in any namespace once `namespaceModes` is applied.

@@ -11,12 +11,11 @@ namespace tempo_admission::policy {
 // Multitenancy is on, off or unknown.
 struct Multitenancy {
   bool is_on = false;  // This is true only if multitenancy is certainly on.
-  // If the setting is unknown, this text says why. Otherwise it is empty.
+  // Explains why the setting is unknown. Empty if it is known.
   std::string missing;
 };
 
-// Reads the setting from `setup`, which holds the files, flags and version of one Tempo.
-// `setup.version` must have a value.
+// Reads the setting from the files and flags in `setup`. `setup.version` must have a value.
 [[nodiscard]] Multitenancy multitenancy_of(const Policy& policy, const Setup& setup);
 
 }  // namespace tempo_admission::policy

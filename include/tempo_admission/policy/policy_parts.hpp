@@ -14,7 +14,7 @@
 
 namespace tempo_admission::policy {
 
-// A part is one thing that a policy asks for, such as a rule, an annotation or the max of a limit.
+// One removable element of a policy, such as a rule, an annotation or the max of a limit.
 struct PolicyPart {
   std::string name;  // The report of untested parts prints this name.
   // Removes the part from a Model.
@@ -23,16 +23,17 @@ struct PolicyPart {
   // test fail: a limit may only warn, and a test cannot expect a warning. Such a part is covered if
   // its removal changes the answer to a test's write in any way.
   bool can_fail_test = true;
-  // An exception allows what another part refuses, as a higher max for one tenant does.
+  // True if the part allows something that another part refuses, such as a higher max for one
+  // tenant.
   bool is_exception = false;
-  // This names the rule that contains the part, or is empty. If the report lists that whole rule as
+  // The name of the rule that contains the part, or empty. If the report lists that whole rule as
   // untested, it omits the part.
   std::string summarized_by = {};
 };
 
-// Returns the policy's own parts. `extends` names the built-in policy that it builds on, or is
-// empty. The built-in parts are left out. So are parts without effect at `now`, such as an expired
-// exception.
+// Returns the parts that the user wrote, without those inherited from the built-in policy
+// `extends`, which may be empty. Parts that have no effect at `now`, such as an expired exception,
+// are omitted.
 [[nodiscard]] std::vector<PolicyPart> list_policy_parts(const Policy& policy,
                                                         std::string_view extends,
                                                         std::chrono::sys_seconds now);

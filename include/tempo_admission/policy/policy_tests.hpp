@@ -26,8 +26,8 @@ namespace tempo_admission::policy {
 
 // A test expects the webhook to refuse its write with this error.
 struct ExpectedError {
-  std::string code;  // An example is "change/loses-traces".
-  // This is the path of the faulty field. Without a value, any path matches.
+  std::string code;  // For example, "change/loses-traces".
+  // The path of the field that has the error. If this is nullopt, any path matches.
   std::optional<std::string> path = {};
 };
 
@@ -70,8 +70,8 @@ struct TestObject {
   std::string json;
 };
 
-// A test either spells out an object, or names a file such as service.yaml. This callback must turn
-// either form of YAML node into the object.
+// A test either contains an object inline, or refers to a file such as service.yaml. This callback
+// must turn either form of YAML node into the object.
 using ReadObject = std::function<Result<TestObject>(const yaml::Node& object_or_file_name)>;
 
 // Parses a file of tests. On failure, returns every mistake in the file with its position.

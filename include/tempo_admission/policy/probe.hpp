@@ -22,28 +22,30 @@ inline constexpr std::string_view probe_annotation = "tempo-admission.io/probe";
 
 struct ProbeAnswer {
   std::string phase;
-  std::string mode;    // the strictest that the server applies in any namespace
-  std::string digest;  // of its policy
+  std::string mode;    // The strictest mode that the server applies in any namespace.
+  std::string digest;  // The digest of the server's policy.
 
   friend bool operator==(const ProbeAnswer&, const ProbeAnswer&) = default;
 };
 
 [[nodiscard]] ProbeAnswer answer_to_probe(const Policy& policy, kube::Phase phase);
 
-// A program may read the warning of a webhook of another release, so its form must stay.
+// Formats the answer as an admission warning. The format must not change, because the client that
+// parses it may be from another release than the webhook.
 [[nodiscard]] std::string as_warning(const ProbeAnswer& answer);
-// Returns each such warning in the text. A proxy may have joined several HTTP headers into one.
+// Parses every probe warning in the text. There may be several, because a proxy may join several
+// HTTP headers into one.
 [[nodiscard]] std::vector<ProbeAnswer> probe_answers_in(std::string_view text);
 
 struct Probe {
   std::string namespace_name;
   std::string resource;             // "configmaps" or "services"
-  std::string object;               // as JSON
-  std::vector<kube::Phase> phases;  // in which the API server is certain to send it
+  std::string object;               // The object to create, as JSON.
+  std::vector<kube::Phase> phases;  // The phases in which the webhook is certain to be called.
 };
 
-// Returns an object whose creation breaks no rule, and is sent to a validating webhook. Returns
-// nullopt if none is found for the namespace with these labels.
+// Returns a probe whose object violates no rule, and is certain to be sent to a validating webhook.
+// Returns nullopt if no such object is found for the namespace with these labels.
 [[nodiscard]] std::optional<Probe> build_probe(const Policy& policy,
                                                const RegisteredWebhooks& registered,
                                                const kube::StringMap& namespace_labels);

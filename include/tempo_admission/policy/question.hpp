@@ -1,6 +1,7 @@
 // A Question is the input of decide(), which applies the policy's rules to one object. The webhook
-// asks about the request that it has received. The commands `check` and `scan` make up a request,
-// and wrap a bare file such as tempo.yaml in a stand-in ConfigMap, so that the same rules apply.
+// passes the request that it has received. The commands `check` and `scan` build a synthetic
+// request, and wrap a bare file such as tempo.yaml in a placeholder ConfigMap, so that the same
+// rules apply.
 #pragma once
 
 #include <chrono>
@@ -25,25 +26,25 @@
 
 namespace tempo_admission::policy {
 
-// A Holder says how the object of a request holds Tempo's files.
+// Describes how the object of a request holds Tempo's files.
 struct Holder {
   enum class Is : std::uint8_t {
     object,  // The object is real. It comes from a manifest, a cluster or an AdmissionReview.
     config_map_to_be,  // A chart or kustomize will put the file into a ConfigMap.
-    file               // No ConfigMap will hold the file; the object only stands for it.
+    file               // No ConfigMap will hold the file; the object is only a placeholder.
   };
 
   Is is = Is::object;
-  // Tempo is known to read these keys of the object's `data`, such as "tempo.yaml" for the format
-  // `config`. Their files are checked even if no rule of the policy names them. A stand-in
-  // ConfigMap has exactly one entry.
+  // The keys of the object's `data` that Tempo is known to read, such as "tempo.yaml" for the
+  // format `config`. Their files are checked even if no rule of the policy lists these keys. A
+  // placeholder ConfigMap has exactly one entry.
   std::map<TextFormat, std::string> keys = {};
   bool is_mounted = false;  // A container is known to mount this object's per-tenant overrides.
-  // This is false for a stand-in whose file may end up in any namespace. The request's namespace is
-  // then a placeholder, and the rules for every namespace apply.
+  // False for a placeholder whose file may end up in any namespace. The request's namespace is then
+  // arbitrary, and the rules for every namespace apply.
   bool has_namespace = true;
-  // For a file that is in no object yet, rules match their selectors against this future object.
-  // Whatever is not known about the future object matches every selector.
+  // If the file is not in an object yet, this describes the object that will hold it. Rules match
+  // their selectors against it, and its unknown parts match every selector.
   kube::PlannedObject planned = {};
 
   [[nodiscard]] bool is_known_to_be_read_by_tempo() const { return !keys.empty(); }
@@ -52,15 +53,14 @@ struct Holder {
 };
 
 // One review may parse a file several times, such as with and without variables expanded. These
-// passes can share a cache and an Effort, which is a budget that bounds the work spent on untrusted
-// input. Both are borrowed, and a cache needs an effort. If both are null, each pass has a budget
-// of its own.
+// passes can share a cache and an Effort, the budget that bounds the work spent on untrusted input.
+// Both are borrowed, and `cache` may be set only if `effort` is. If both are null, each pass has a
+// separate budget.
 struct SharedWork {
   Effort* effort = nullptr;
   tempo::ParseCache* cache = nullptr;
 
-  // A TempoProcess holds the options for parsing Tempo's files. Returns those options with this
-  // budget and this cache filled in.
+  // Returns `process`, the options for parsing Tempo's files, with this budget and cache filled in.
   [[nodiscard]] tempo::TempoProcess given_to(tempo::TempoProcess process) const {
     process.yaml.effort = effort;
     process.cache = cache;
@@ -68,67 +68,67 @@ struct SharedWork {
   }
 };
 
-// The asker is whoever wants the decision.
+// Identifies the kind of caller that requests a decision.
 enum class Asker : std::uint8_t {
-  command,     // `check` or `scan` has made up the request, which therefore has no user.
-  api_server,  // The request is a real AdmissionReview, and names the user who writes the object.
-  rollout  // The webhook reviews a Deployment, a TempoStack or the like, and asks about its files.
+  command,     // `check` or `scan` has built a synthetic request, which has no user.
+  api_server,  // The request is a real AdmissionReview, and identifies the writing user.
+  rollout      // The webhook checks the files of a Deployment, a TempoStack or the like.
 };
 
-// Terms are the options that a caller adds to the policy.
+// The caller's options for one decision, which apply in addition to the policy.
 struct Terms {
   Asker asker = Asker::command;
 
-  // On the command line, the user may say how Tempo runs. These three values win over whatever the
-  // manifests or the policy say.
-  std::optional<bool> expand_env = {};    // This is Tempo's flag -config.expand-env.
-  std::vector<std::string> targets = {};  // These are values of Tempo's flag -target.
+  // The user can specify on the command line how Tempo runs. The next three members then override
+  // the manifests and the policy.
+  std::optional<bool> expand_env = {};    // Tempo's flag -config.expand-env.
+  std::vector<std::string> targets = {};  // The values of Tempo's flag -target.
   std::optional<tempo::ParsedVersion> version = {};
 
   // If the user checks an upgrade to `version`, this is the version that runs today.
   std::optional<tempo::Version> upgraded_from = {};
-  std::size_t max_findings = 0;  // This caps the findings in one file. 0 keeps the usual cap.
-  // A tenant with overrides of its own does not inherit the default limits of tempo.yaml, and gets
-  // a finding that says so. This option (--keep-defaults) attaches the lost defaults to the
+  std::size_t max_findings = 0;  // The limit on findings in one file, or 0 for the default.
+  // A tenant with an entry in the overrides file does not inherit the default limits of tempo.yaml,
+  // which is reported as a finding. This option (--keep-defaults) attaches the lost defaults to the
   // finding, so that --fix can copy them to the tenant.
   bool keeps_defaults = false;
   // The object is already in the cluster, so its next write will be an update. Rules that cover
-  // only updates then apply too, although the made-up request is a creation.
+  // only updates then apply too, although the synthetic request is a creation.
   bool is_stored = false;
-  // The made-up update changes nothing, but is judged as if it edited every tenant and kept all
-  // faults. `scan` learns from it whose next edit the ratchet would not excuse.
+  // Checks a synthetic update that changes nothing as if it edited every tenant and left all errors
+  // in place. `scan` uses this to find the tenants whose next edit would be refused.
   bool edits_every_tenant = false;
-  // That update has no setup, but an earlier check has seen that Tempo's API for overrides is on.
+  // True if an earlier check found that Tempo's overrides API is enabled. It is used with
+  // `edits_every_tenant`, whose synthetic update has no `Setup` that could show this.
   bool has_overrides_api = false;
-  // The request's namespace is only a default, because neither the manifest nor the user has named
+  // The request's namespace is only a default, because neither the manifest nor the user specified
   // one. The default still selects the rules, but must not decide which tenants the object may own.
   bool assumes_namespace = false;
-  // Hints print kubectl commands with this beginning, which may have flags that choose a cluster.
+  // The start of each kubectl command that a hint prints. It may have flags that choose a cluster.
   ShellCommand kubectl{"kubectl"};
-  // This pays for parsing the files of `request.object`. The files of `request.old_object` always
-  // have a separate budget.
+  // The budget and cache for parsing the files of `request.object`. The files of
+  // `request.old_object` always have a separate budget.
   SharedWork budget_and_cache = {};
 };
 
 inline const Holder default_holder;
 inline const Terms api_server_terms{.asker = Asker::api_server};
 
-// A Question borrows all that it refers to.
+// The input of decide(). Its reference members are borrowed, and must outlive it.
 struct Question {
   const kube::AdmissionRequest& request;
   kube::Phase phase = kube::Phase::validate;
   // The time decides whether a suppression in the policy, or an access token that a ConfigMap
   // declares for a tenant, has expired. Without a time, no token counts as expired.
   std::optional<std::chrono::sys_seconds> now = {};
-  // The setup is what is known of the Tempo that will read the object: its version, flags and
-  // files.
+  // The known version, flags and files of the Tempo installation that will read the object.
   const Setup& setup = unknown_setup;
   const Holder& holder = default_holder;
   const Terms& terms = api_server_terms;
   // The webhook has fetched these other ConfigMaps from the cluster for this request.
   const Fetched& fetched = nothing_fetched;
 
-  // Returns whether the request names the user who writes the object.
+  // Returns whether the request identifies the user who writes the object.
   [[nodiscard]] bool has_writer() const { return terms.asker == Asker::api_server; }
   [[nodiscard]] Write write() const { return request.dry_run ? Write::dry_run : Write::stored; }
 };

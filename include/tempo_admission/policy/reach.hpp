@@ -1,5 +1,6 @@
-// A rule with a misspelt label or namespace loads, and then does nothing. These functions say what
-// each of the user's own rules and limits applies to, and why one applies to nothing.
+// A rule with a misspelt label or namespace loads, and then does nothing. These functions count the
+// objects that each user-defined rule and limit applies to (its "reach"), and explain why a rule or
+// limit applies to nothing.
 #pragma once
 
 #include <chrono>
@@ -18,34 +19,38 @@
 namespace tempo_admission::policy {
 
 struct Reach {
-  std::string rule;        // "tenants/overrides", or "retention"
-  std::string limit = {};  // "ingestion.rate_limit_bytes max 50MB"; empty for the rule itself
+  std::string rule;  // For example, "tenants/overrides" or "retention".
+  // The limit in short form, such as "ingestion.rate_limit_bytes max 50MB". Empty if this is the
+  // reach of the rule itself.
+  std::string limit = {};
   std::size_t services = 0;
   std::size_t config_maps = 0;
   std::size_t secrets = 0;
   std::size_t tenants = 0;
-  std::size_t defaults = 0;  // the number of tempo.yaml files whose defaults it limits
-  // This is set if all counts are 0, or if a retention for a misspelt tenant limits only defaults.
+  std::size_t defaults = 0;  // The number of tempo.yaml files whose defaults the limit applies to.
+  // Explains why the rule or limit applies to nothing. It is also set if a retention limit seems to
+  // misspell a tenant's name, and so applies only to the defaults.
   std::string no_match_reason = {};
-  std::optional<PolicyException> exception = {};  // if the limit is one
+  std::optional<PolicyException> exception = {};  // Set if the limit is an exception.
 
   [[nodiscard]] bool is_empty() const { return services + config_maps + secrets + defaults == 0; }
 };
 
-// A Service or a ConfigMap of Tempo, or one that a rule selects.
+// A Service or ConfigMap that belongs to Tempo, or that a rule selects.
 struct ScannedObject {
   std::string_view json;
-  bool is_sent = true;  // by the selectors of the webhook
+  bool is_sent = true;  // Whether the registered webhooks' selectors match the object.
 };
 
-// A file that is checked without a stored ConfigMap: in the operator's resource, or in a Secret.
+// A file that is not in a stored ConfigMap, because it comes from an operator resource or a Secret.
 struct PlannedFile {
   std::string namespace_name;
   kube::PlannedObject object;
   tempo::Text text;
 };
 
-// In policy order. Built-in rules are left out, and so is what is off or has expired.
+// Returns the reach of each rule and limit, in the policy's order. Omits built-in rules, and any
+// rule or limit that is off or has expired.
 [[nodiscard]] std::vector<Reach> compute_reach(const Policy& policy,
                                                std::optional<std::chrono::sys_seconds> now,
                                                const std::vector<ScannedObject>& objects,

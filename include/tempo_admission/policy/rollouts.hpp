@@ -1,6 +1,6 @@
 // A rollout is the write of an object that runs Tempo: a workload, or a resource of tempo-operator.
-// The webhook reviews rollouts, for example to catch a Tempo that would not start. These functions
-// tell that review what the policy asks for.
+// The webhook reviews rollouts, for example to catch pods that would not start. These functions
+// give that review access to the policy's settings.
 #pragma once
 
 #include <array>
@@ -24,7 +24,7 @@ inline constexpr std::string_view operator_group = "tempo.grafana.com";
 inline constexpr std::string_view chart_checksum_annotation = "checksum/config";
 inline constexpr std::string_view operator_checksum_annotation = "tempo.grafana.com/config.hash";
 
-// Returns the command that shows users the faults of their stored objects. The webhook's answer
+// Returns the command that shows users the problems in their stored objects. The webhook's answer
 // refers to this command, because the answer itself must not quote stored objects.
 [[nodiscard]] inline ShellCommand scan_command(std::string_view namespace_name) {
   return {"tempo-admission", "scan", "-n", namespace_name};
@@ -65,25 +65,26 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 [[nodiscard]] std::optional<RuleHit> find_rollout_rule(const Policy& policy,
                                                        const Question& question);
 
-// Turns the findings in `decision` into the answer for the API server. The caller must have marked
-// each finding as refusing or not. The result says whether the request is allowed, and has the
-// denial message, the warnings and the audit annotations.
+// Turns the findings in `decision` into the answer for the API server. Each finding must already
+// have its final severity and mode. The result has the verdict, the denial message, the warnings
+// and the audit annotations.
 [[nodiscard]] Decision concluded(const Policy& policy, const Question& question, Decision decision);
 
-// Returns whether the webhook reads the ConfigMaps that a workload mounts, and tells the workload's
-// writer of their faults.
+// Returns whether the webhook reads the ConfigMaps that a workload mounts, and reports their
+// problems to the user who writes the workload.
 [[nodiscard]] bool reviews_mounted_files(const Model& model, const Question& question);
 
-// Returns the mode in which the webhook checks the workloads of a namespace, which may be empty.
+// Returns the mode in which the webhook checks the workloads of a namespace. If `namespace_name` is
+// empty, `namespaceModes` is ignored.
 [[nodiscard]] Mode workload_mode(const Policy& policy, std::string_view namespace_name);
 
 // Returns whether the finding's rule has a ratchet, which means that the rule tolerates an error
 // that the stored object has too.
 [[nodiscard]] bool rule_has_ratchet(const Policy& policy, const Finding& finding);
 
-// Returns the policy's option `strictUpdates`. With that option, a write is judged by the state
-// that it leaves, even if the next write might repair that state. For example, pointing a working
-// workload at a missing ConfigMap is refused, and not just warned of.
+// Returns the policy's option `strictUpdates`. With that option, the state after each write must be
+// valid, even if the next write might repair it. For example, pointing a working workload at a
+// missing ConfigMap is refused instead of only causing a warning.
 [[nodiscard]] bool has_strict_updates(const Policy& policy);
 // Returns whether the policy restricts the values of Tempo's settings, such as the retention or a
 // tenant's ingestion rate.
@@ -91,10 +92,10 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 // Returns whether some rule checks a tempo.yaml in a Secret.
 [[nodiscard]] bool checks_secrets(const Policy& policy);
 
-// A Budget bounds what checking the files of one request may cost.
+// Limits the cost of checking the files of one request.
 struct Budget {
-  yaml::Limits limits;      // These bound the size of the YAML that is parsed.
-  std::uint64_t steps = 0;  // This bounds the work, which is counted in steps and not in time.
+  yaml::Limits limits;      // Limits on the size of the YAML that is parsed.
+  std::uint64_t steps = 0;  // The limit on work, which is counted in steps rather than time.
 };
 [[nodiscard]] Budget budget_of(const Policy& policy);
 

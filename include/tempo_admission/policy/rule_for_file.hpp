@@ -1,5 +1,5 @@
-// The built-in rules find Tempo's files by a label and by their usual keys. A file in another place
-// needs a rule of its own, which names the ConfigMap and the key.
+// The built-in rules find Tempo's files by a label and by their usual keys. A file that is stored
+// elsewhere needs an additional rule, which specifies the ConfigMap and the key.
 #pragma once
 
 #include <optional>
@@ -12,22 +12,23 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether a rule for this kind of file is meant for the request's ConfigMap, labelled or
-// not, and no rule checks the file because of its key.
+// Returns whether the file goes unchecked because it is under an unexpected `key`. That requires a
+// rule for this `format` that selects the request's ConfigMap, or would do so with Tempo's label.
 [[nodiscard]] bool is_under_other_key(const Model& model, const kube::AdmissionRequest& request,
                                       std::string_view key, TextFormat format);
 
-// The webhook does not print the rule, because it quotes the policy.
+// The webhook refers to `scan` instead of printing the rule, because the rule quotes the policy.
 inline constexpr const char* advice_for_other_key =
     "add the rule that tempo-admission scan prints for it";
 
 struct RuleToAdd {
   std::string advice;
-  std::string item;  // for the policy's list of rules, in one line
+  std::string item;  // The rule as a one-line YAML list item, ready to paste into the policy.
 };
 
-// Returns a rule that makes the demands of the built-in one on this file. Returns nullopt if the
-// policy would not check the file even with Tempo's label and the usual key.
+// Returns a rule that checks this file with the same settings and limits as the rule for the usual
+// key. Returns nullopt if the policy would not check the file even with Tempo's label and the usual
+// key.
 [[nodiscard]] std::optional<RuleToAdd> suggest_rule_for_file(const Model& model,
                                                              const kube::AdmissionRequest& request,
                                                              std::string_view key,

@@ -18,7 +18,7 @@ namespace tempo_admission::policy {
 
 // In this annotation, the webhook records the annotations that it has added to a Service.
 inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
-// Returns whether `record`, the value of that annotation, lists this key with this value.
+// Returns whether `record`, the value of `added_annotation`, lists this key with this value.
 [[nodiscard]] bool is_annotation_recorded(std::string_view record, std::string_view key,
                                           std::string_view value);
 
@@ -30,43 +30,44 @@ inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
   return service.json()["spec"]["clusterIP"].string_or_empty() == "None";
 }
 
-// Since 2.4.0, the chart `tempo` writes its value service.annotations to both of its Services, so
-// no value can turn off the scrape of only one. Source: its templates/service-headless.yaml.
+// Returns whether the Service comes from the chart `tempo` 2.4.0 or later. That chart applies its
+// value service.annotations to both of its Services, so scraping cannot be turned off for only one
+// of them. Source: the chart's templates/service-headless.yaml.
 [[nodiscard]] bool shares_annotations_with_other_service(const kube::Object& service);
 inline constexpr const char* advice_for_shared_annotations =
     "once the built-in rules enforce, remove prometheus.io/scrape from the chart's value "
     "service.annotations";
 
-// The webhook never removes an annotation. Returns the keys that it once added to the Service, and
-// that no rule wants any more.
+// Returns the annotation keys that the webhook once added to the Service, and that no rule adds any
+// more. They remain because the webhook never removes an annotation.
 [[nodiscard]] std::vector<std::string> leftover_annotations(const Policy& policy,
                                                             const Question& question);
 
 struct NotSelectedReason {
   std::string reason;
-  std::string hint = {};  // It may be empty, or have a second line to paste.
+  std::string hint = {};  // May be empty, or have a second line for the user to paste.
 };
 
-// Explains why a Service of Tempo's gets no annotations, for example "rule 'component-metrics'
-// needs a TCP port named http-metrics". The sentence names the rule with the fewest unmet
-// conditions, or the rules of which the Service has opted out.
+// Explains why one of Tempo's Services gets no annotations, for example "rule 'component-metrics'
+// needs a TCP port named http-metrics". The sentence refers to the rule with the fewest unmet
+// conditions, or to the rules that the Service has opted out of.
 //
 // Returns nullopt if there is nothing to explain: the rules apply, the Service is not Tempo's, or
 // it is not meant to be annotated, like memcached's.
 [[nodiscard]] std::optional<NotSelectedReason> explain_why_no_rule_selects(
     const Policy& policy, const Question& question);
 
-// A rule can read an annotation's value from a file, usually of a mounted Secret. With the option
-// `exact`, the rule refuses any other value, so a Service cannot be checked without that file.
-// Returns the names of all such files.
+// Returns the files from which rules with the option `exact` read annotation values. These files
+// usually come from a mounted Secret. Such a rule refuses any other value, so a Service cannot be
+// checked without the file.
 [[nodiscard]] std::vector<std::string> list_exact_value_files(const Policy& policy);
 
 // Returns whether the object belongs to Tempo: it has the label app.kubernetes.io/name: tempo, or
 // comes from a chart that the policy lists under `recognize`.
 [[nodiscard]] bool is_recognized(const Policy& policy, const kube::Object& object);
 
-// Returns whether the rules are likely to tell Prometheus to scrape the Service of this workload.
-// The workload stands in for its Service, because charts give both the same name and labels.
+// Returns whether the rules are likely to add prometheus.io/scrape to this workload's Service. The
+// rules are matched against the workload, because charts give it the same name and labels.
 [[nodiscard]] bool is_workload_service_scraped(const Policy& policy,
                                                const kube::AdmissionRequest& workload);
 

@@ -1,6 +1,6 @@
 // Whether a tempo.yaml is valid depends on how Tempo runs. For example, ${BUCKET} is expanded only
 // with the flag -config.expand-env. A Setup therefore holds the files, version and flags of one
-// Tempo. It looks the same whether those facts come from Helm values, manifests or a cluster.
+// Tempo installation, whether those facts come from Helm values, manifests or a cluster.
 #pragma once
 
 #include <algorithm>
@@ -28,21 +28,21 @@ struct Setup {
   // Each Text is one file that Tempo reads, such as tempo.yaml or the per-tenant overrides.
   std::vector<Text> texts = {};
 
-  // The tag of Tempo's image tells the version, unless the user names a version in the policy or
-  // with this program's option --tempo-version.
+  // The tag of Tempo's image. It determines the version, unless the user specifies a version in the
+  // policy or with this program's option --tempo-version.
   std::string image_tag = {};
-  // Helm or kustomize will put this app.kubernetes.io/version on the ConfigMap with the files. The
-  // label tells the version if the image's tag does not.
+  // The label app.kubernetes.io/version that Helm or kustomize will put on the ConfigMap with the
+  // files. It determines the version if the image tag does not.
   std::string version_label = {};
   // If this is set, the version is already chosen, and the tag and the label are ignored.
   std::optional<ChosenVersion> version = {};
 
-  // This says whether Tempo runs with -config.expand-env. Without a value, the policy says so.
+  // Whether Tempo runs with -config.expand-env. If this is nullopt, the policy's setting applies.
   std::optional<bool> expand_env = {};
-  // This is a guess at -config.expand-env from the user's files. The guess is used only if the
-  // policy leaves the question open, with `auto`.
+  // A guess at -config.expand-env, based on the user's files. It is used only if the policy's
+  // setting is `auto`.
   std::optional<bool> likely_expand_env = {};
-  std::vector<std::string> targets = {};  // These are the values of Tempo's flag -target.
+  std::vector<std::string> targets = {};  // The values of Tempo's flag -target.
   // These containers run Tempo. Each has its flags, volumes and ports.
   std::vector<TempoContainer> containers = {};
   // Each string is the path of an empty overrides file, as the containers see it.
@@ -50,16 +50,16 @@ struct Setup {
   // This describes the ConfigMap that will hold the overrides file. The selectors of the policy's
   // rules are matched against that ConfigMap.
   std::optional<kube::PlannedObject> overrides_object = {};
-  // This is "MinIO" if Tempo's chart also installs that object store. Removing the store would
-  // remove the traces.
+  // "MinIO" if Tempo's chart also installs that object store, or else empty. Removing the store
+  // would remove the traces.
   std::string bundled_store = {};
   // A gateway in front of Tempo may replace each tenant's name with an ID. This maps name to ID.
   std::map<std::string, std::string> tenant_ids = {};
 
-  // Each gap names an input that could not be seen, such as a mounted file.
+  // The inputs that could not be read, such as a mounted file.
   std::vector<Gap> gaps = {};
 
-  // Returns the first text of this format, or null if none is known.
+  // Returns the first file of this format, or null if none is known.
   [[nodiscard]] const Text* text(TextFormat format) const {
     const auto match = std::ranges::find(texts, format, &Text::format);
     return match == texts.end() ? nullptr : &*match;

@@ -1,4 +1,4 @@
-// Finds the warnings that several tenants get for one mistake, so that people read each once.
+// Groups the warnings that several tenants get for the same mistake, so that each is shown once.
 #pragma once
 
 #include <span>
@@ -15,7 +15,7 @@ struct SharedCause {
 };
 
 // Merges the warnings of different tenants that have the same code and field, and keeps the order.
-// An error or a loss stands alone, and a new finding is never merged with an old one.
+// Errors and losses are never merged, and a new finding is never merged with an old one.
 [[nodiscard]] std::vector<SharedCause> by_cause(std::span<const Finding* const> findings);
 
 }  // namespace tempo_admission::policy

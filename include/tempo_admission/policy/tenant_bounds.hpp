@@ -1,5 +1,5 @@
-// The numbers between which a policy keeps each tenant's limits, for a report that draws them. No
-// verdict rests on these.
+// Computes the minimum and maximum that a policy allows for each tenant's limits, so that a report
+// can draw them. No verdict depends on these values.
 #pragma once
 
 #include <chrono>
@@ -16,8 +16,8 @@
 namespace tempo_admission::policy {
 
 struct NumericBound {
-  double number = 0;  // in bytes, nanoseconds or pieces
-  std::string text;   // as the policy writes it, such as "30MB"
+  double number = 0;  // In bytes or nanoseconds, or a plain count.
+  std::string text;   // The bound as written in the policy, such as "30MB".
 };
 
 // The strictest of all limits on one field, whatever their modes are.
@@ -26,17 +26,18 @@ struct NumericBounds {
   std::optional<NumericBound> max;
 };
 
-// By the field's path in a tenant's entry. A limit on retention is at compaction.block_retention.
+// Maps a field's path within a tenant's entry to its bounds. Retention limits are listed under
+// compaction.block_retention.
 using BoundsByField = std::map<std::string, NumericBounds, std::less<>>;
 
-// Returns the bounds of each of the tenants, whose overrides are in the ConfigMap `holder`. The
-// namespace is empty if it is not known.
+// Returns the bounds for each of the tenants, whose overrides are in `config_map`. `namespace_name`
+// is empty if it is not known.
 [[nodiscard]] std::map<std::string, BoundsByField> compute_tenant_bounds(
     const Policy& policy, const std::vector<std::string>& tenants,
-    const kube::PlannedObject& holder, std::string_view namespace_name,
+    const kube::PlannedObject& config_map, std::string_view namespace_name,
     std::chrono::sys_seconds now);
 
-// Returns whether Tempo takes a 0 in this field of a tenant to mean that there is no limit.
+// Returns whether Tempo treats 0 in this per-tenant field as "no limit".
 [[nodiscard]] bool is_unlimited_at_zero(std::string_view path);
 
 }  // namespace tempo_admission::policy

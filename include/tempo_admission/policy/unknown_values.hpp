@@ -1,6 +1,6 @@
 // When a user's deployment files are checked, some of the input may be unreadable. For example, a
 // Helm value may be filled in only at deployment. Such a part of the input is a "gap". This header
-// estimates which of Tempo's settings a gap puts in doubt: an unknown storage.trace.s3.bucket may
+// estimates which of Tempo's settings a gap makes uncertain: an unknown storage.trace.s3.bucket may
 // move the storage, but an unknown gateway.port cannot.
 #pragma once
 
@@ -22,8 +22,8 @@ namespace tempo_admission::policy {
 // may then lose stored traces.
 [[nodiscard]] bool may_affect_stored_traces(std::string_view line);
 
-// An UnknownValue is a Helm value whose path is known, but whose content is not. The class tells
-// from the path which of Tempo's per-tenant limits is in doubt.
+// A Helm value whose path is known, but whose content is not. The class infers from the path which
+// of Tempo's per-tenant limits the value may set.
 class UnknownValue {
  public:
   // Borrows the path, for example "overrides.shop.ingestion.rate_limit_bytes".
@@ -32,8 +32,8 @@ class UnknownValue {
   // Returns whether the value sets this limit of Tempo, such as "ingestion.rate_limit_bytes". Only
   // the last keys of the two paths are compared.
   [[nodiscard]] bool sets_limit(std::string_view limit) const;
-  // Returns true if the path names a single limit, or clearly has nothing to do with limits, like
-  // "gateway.port". Returns false for a path like "overrides", which may hide any limit.
+  // Returns true if the path refers to a single limit, or clearly has nothing to do with limits,
+  // like "gateway.port". Returns false for a path like "overrides", which may contain any limit.
   [[nodiscard]] bool has_known_effect() const;
   // Returns whether the value belongs to this tenant, as "overrides.shop.ingestion" belongs to the
   // tenant shop.

@@ -16,8 +16,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns the names of the ConfigMaps to fetch from the request's namespace, and none unless the
-// request is for a ConfigMap. Parses none of the files in that ConfigMap.
+// Returns the names of the ConfigMaps to fetch from the request's namespace. The result is empty
+// unless the request is for a ConfigMap. The files in that ConfigMap are not parsed.
 [[nodiscard]] std::vector<std::string> wanted_config_maps(const Policy& policy,
                                                           const kube::AdmissionRequest& request);
 

@@ -15,32 +15,31 @@
 
 namespace tempo_admission::policy {
 
-// A Setup describes what a Tempo runs with: its version, flags, volumes and mounted files. A
-// WorkloadChange borrows the old and the new setup. The `version` of each must be set.
+// Borrows a workload's old and new `Setup`, which hold Tempo's version, flags, volumes and mounted
+// files. The `version` of each must be set.
 struct WorkloadChange {
   const Setup* before = nullptr;  // This is null for a new workload.
   const Setup& after;
-  // This text lists the ConfigMaps, flags and variables of the new pod. Its digest identifies the
-  // change, so that a user can confirm in the policy that this very change is intended.
-  std::string pod = {};
+  // The ConfigMaps, flags and variables of the new pod, serialized. A digest of this string
+  // identifies the change, so that a user can confirm exactly this change in the policy.
+  std::string pod_settings = {};
 };
 
-// Returns a finding for each loss. `question` has the admission request. The findings quote no
-// mounted file, because the requesting user may have no right to read it. `work` has the request's
-// budget of work; if the budget does not suffice, a single finding says that the files are too
-// large.
+// Returns a finding for each loss that the change may cause. The findings never quote a mounted
+// file, because the requesting user may have no right to read it. If the budget in `work` runs out,
+// a single finding reports that the files are too large.
 [[nodiscard]] std::vector<Loss> find_workload_losses(const Policy& policy, const Question& question,
                                                      const WorkloadChange& change, SharedWork work);
 
-// Returns only the finding that the files are too large to compare. This is for a caller that
-// already knows so.
+// Returns the single finding that the files are too large to compare, for a caller that has already
+// found this out. Returns nothing if the policy has turned off the check for losses.
 [[nodiscard]] std::vector<Loss> make_too_large_losses(const Policy& policy,
                                                       const Question& question);
 
 // Old traces are deleted by one of two modules of Tempo: the compactor or the backend worker. Each
-// module reads its own retention from tempo.yaml. If the file sets only the retention of the module
-// that does not run, Tempo's default applies instead. Returns a finding if that default is shorter.
-// `info` gives the finding its code.
+// module reads a different retention field of tempo.yaml. If the file sets only the field of the
+// module that does not run, Tempo's default applies instead. Returns a finding with the code in
+// `info` if that default is shorter.
 [[nodiscard]] std::optional<Diagnostic> check_unread_retention(const Policy& policy,
                                                                const Setup& setup,
                                                                const FindingInfo& info,

@@ -28,37 +28,39 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Several rules may select one file, and each then reports the same errors of Tempo. This keeps
-// only the report of the rule with the strictest mode.
-void drop_repeats_of_other_rules(std::vector<Finding>& findings) {
-  // A warning is no repeat of an error. One rule may only warn of a fault that another rule
-  // refuses.
+// Several rules may select the same file, and each then reports the same Tempo errors. This keeps
+// only the finding of the rule with the strictest mode.
+void drop_cross_rule_duplicates(std::vector<Finding>& findings) {
+  // The severity is part of the key, because one rule may only warn about a problem that another
+  // rule refuses.
   const auto identity = [](const Finding& finding) {
     return std::pair(identity_across_rules(finding), finding.what.severity);
   };
   std::map<decltype(identity(findings.front())), const Finding*> strictest;
   for (const Finding& finding : findings) {
-    const Finding*& best = strictest[identity(finding)];
-    if (best == nullptr || finding.mode > best->mode) best = &finding;
+    const Finding*& strictest_finding = strictest[identity(finding)];
+    if (strictest_finding == nullptr || finding.mode > strictest_finding->mode)
+      strictest_finding = &finding;
   }
-  std::vector<Finding> kept;
-  std::set<std::string_view> repeating_rules;
+  std::vector<Finding> unique_findings;
+  std::set<std::string_view> rules_with_duplicates;
   for (const Finding& finding : findings) {
-    const bool is_repeat = strictest[identity(finding)]->rule != finding.rule;
-    // The end of a list counts the rule's own findings, unless some of the listed ones were
-    // repeats.
-    if (finding.omitted && !repeating_rules.contains(finding.rule))
-      kept.push_back(finding);
-    else if (is_repeat)
-      repeating_rules.insert(finding.rule);
+    const bool is_duplicate = strictest[identity(finding)]->rule != finding.rule;
+    // A finding with `omitted` counts its rule's unlisted findings. If some of the rule's listed
+    // findings were duplicates, the unlisted ones may be too, so the count is discarded.
+    if (finding.omitted && !rules_with_duplicates.contains(finding.rule))
+      unique_findings.push_back(finding);
+    else if (is_duplicate)
+      rules_with_duplicates.insert(finding.rule);
     else
-      kept.push_back(finding.omitted ? with_omitted(finding, {.is_cut = true}) : finding);
+      unique_findings.push_back(finding.omitted ? with_omitted(finding, {.is_cut = true})
+                                                : finding);
   }
-  findings = std::move(kept);
+  findings = std::move(unique_findings);
 }
 
 // Findings are collected per object, but people read them per rule.
-void order_findings(const Policy& policy, Decision& decision) {
+void sort_findings_by_rule(const Policy& policy, Decision& decision) {
   std::ranges::stable_sort(decision.findings, {}, [&](const Finding& finding) {
     return std::ranges::find(policy.rules(), finding.rule, &Policy::RuleName::name);
   });
@@ -73,32 +75,33 @@ void mark_rules_that_would_deny(const Policy& policy, Decision& decision) {
     });
 }
 
-// The policy's author can give a rule a `reason`, which often says whom to ask. Every error of the
-// rule carries it to the answer. A report shows it once, in the hint of a broken demand of the
-// policy: the first with the strictest mode.
-void give_reason(const auto& rule, std::vector<Finding>& findings) {
+// Attaches the rule's `reason`, which often says whom to ask, to every error of the rule, for the
+// webhook's answer. Reports show the reason only once, so it is added to just one hint: that of the
+// first policy violation with the strictest mode.
+void attach_rule_reason(const auto& rule, std::vector<Finding>& findings) {
   if (rule.reason.empty()) return;
-  Finding* first_demand = nullptr;
+  Finding* first_violation = nullptr;
   bool is_in_a_hint = false;
   for (Finding& finding : findings) {
     if (finding.what.severity != Severity::error || finding.rule != rule.name) continue;
     finding.reason_of_rule = rule.reason;
     is_in_a_hint |= is_one_of(rule.reason, finding.what.reasons);
-    if (breaks_a_demand(finding) && (first_demand == nullptr || finding.mode > first_demand->mode))
-      first_demand = &finding;
+    if (breaks_a_demand(finding) &&
+        (first_violation == nullptr || finding.mode > first_violation->mode))
+      first_violation = &finding;
   }
-  if (first_demand != nullptr && !is_in_a_hint) add_reason(first_demand->what, rule.reason);
+  if (first_violation != nullptr && !is_in_a_hint) add_reason(first_violation->what, rule.reason);
 }
 
-// A finding about lost traces offers a suppression with which the user can confirm the loss. This
-// removes those offers if the write also breaks a limit on retention: it would still be refused,
-// and the corrected write needs a different suppression.
+// A finding about lost traces suggests a suppression with which the user can confirm the loss. This
+// removes those suggestions if the write also violates a retention limit. The write would still be
+// refused, and the corrected write needs a different suppression.
 void withhold_confirmations(std::vector<Finding>& findings) {
   if (std::ranges::none_of(findings, denies_for_retention)) return;
   for (Finding& finding : findings) finding.confirmation = finding.owners_entry = std::string();
 }
 
-std::string_view note_on_age(const Finding& finding) {
+std::string_view describe_error_history(const Finding& finding) {
   const EvidenceSet evidence = finding.evidence;
   if (evidence.has(Evidence::old)) return "it was already present before this change";
   if (finding.excuse == Excuse::improvement) return note_on_improvement;
@@ -109,7 +112,7 @@ std::string_view note_on_age(const Finding& finding) {
     return "an edit may only lower this tenant's quotas, until the policy's tenantIds allow its "
            "name";
   if (evidence.has(Evidence::kept_by_edit) && finding.what.tenant_name.empty()) return {};
-  // The ratchet lets no edit keep a fault that stops Tempo, not even one that only lowers quotas.
+  // If an old error stops Tempo, every edit must fix it, even an edit that only lowers quotas.
   if (evidence.has(Evidence::kept_by_edit))
     return finding.what.counts_as_stopping()
                ? "the error is already present, but any edit of the file must fix it"
@@ -120,21 +123,21 @@ std::string_view note_on_age(const Finding& finding) {
   return {};
 }
 
-// Notes in the hint that the stored object had the fault too, or was just rid of it.
-void say_if_old(Finding& finding) {
-  if (const std::string_view note = note_on_age(finding); !note.empty())
+// Adds to the hint that the stored object has the same problem, or that it was just fixed there.
+void add_history_to_hint(Finding& finding) {
+  if (const std::string_view note = describe_error_history(finding); !note.empty())
     start_hint_with(finding.what, note);
 }
 
-// A loss has words of its own for an undo.
-void say_if_undo(Finding& finding) {
+// Findings about lost traces are skipped, because they already have a hint for an undo.
+void replace_hint_if_undo(Finding& finding) {
   if (!finding.evidence.has(Evidence::undo) || is_about_loss(finding.what)) return;
   finding.what.hint = "this is only a warning, because it undoes the last change";
   finding.what.reasons.clear();
 }
 
-// Removes credentials, because denials, warnings, the audit record, the log and reports all repeat
-// these texts.
+// Removes credentials from the finding, because denials, warnings, the audit record, the log and
+// reports all repeat these strings.
 void redact(Finding& finding) {
   for (auto* text :
        {&finding.what.message, &finding.what.path, &finding.what.hint, &finding.missing,
@@ -145,16 +148,15 @@ void redact(Finding& finding) {
 
 }  // namespace
 
-// Moves `part`, the result of a single rule, into the decision.
 void append_part(Decision& part, Decision& decision) {
   if (std::ranges::count(decision.rules, part.rules.front().rule, &RuleHit::rule) == 0)
     decision.rules.push_back(part.rules.front());
   for (Finding& finding : part.findings) {
-    say_if_undo(finding);
-    say_if_old(finding);
+    replace_hint_if_undo(finding);
+    add_history_to_hint(finding);
   }
-  for (SuppressedFinding& suppressed : part.suppressed) say_if_old(suppressed.finding);
-  // Each file may report that its Tempo is newer than this program knows. One report is enough.
+  for (SuppressedFinding& suppressed : part.suppressed) add_history_to_hint(suppressed.finding);
+  // Each file may report that Tempo's version is newer than this program knows. Once is enough.
   std::erase_if(part.findings, [&](const Finding& added) {
     return added.what.code == code::tempo_version_newer.code &&
            std::ranges::any_of(decision.findings, [&](const Finding& earlier) {
@@ -177,16 +179,16 @@ void append_part(Decision& part, Decision& decision) {
 }
 
 void conclude(const Policy& policy, Decision& decision) {
-  for (const TextRule& rule : policy.model().texts) give_reason(rule, decision.findings);
-  for (const auto& rule : policy.model().services) give_reason(rule, decision.findings);
+  for (const TextRule& rule : policy.model().texts) attach_rule_reason(rule, decision.findings);
+  for (const auto& rule : policy.model().services) attach_rule_reason(rule, decision.findings);
   for (auto& finding : decision.findings) redact(finding);
   for (auto& suppressed : decision.suppressed) redact(suppressed.finding);
   if (decision.findings.empty()) return;
   withhold_confirmations(decision.findings);
   mark_rules_that_would_deny(policy, decision);
   if (decision.rules.size() > 1) {
-    order_findings(policy, decision);
-    drop_repeats_of_other_rules(decision.findings);
+    sort_findings_by_rule(policy, decision);
+    drop_cross_rule_duplicates(decision.findings);
   }
   decision.allowed = std::ranges::none_of(decision.findings, denies);
   if (!decision.allowed) decision.patch.clear();

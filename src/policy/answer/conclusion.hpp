@@ -12,8 +12,8 @@ namespace tempo_admission::policy {
 // `decision` collects the results of all rules.
 void append_part(Decision& part, Decision& decision);
 
-// Finishes the decision after the last rule has run. It removes credentials from the findings'
-// texts, sorts the findings by rule, drops duplicates, and sets whether the request is allowed.
+// Finishes the decision after the last rule has run. It removes credentials from the findings,
+// sorts the findings by rule, drops duplicates, and sets whether the request is allowed.
 void conclude(const Policy& policy, Decision& decision);
 
 }  // namespace tempo_admission::policy

@@ -1,4 +1,4 @@
-// This file words the advice that follows the errors of a denial. It helps in two situations.
+// This file builds the advice that follows the errors of a denial. It helps in two situations.
 //
 // The user intends a refused loss of traces, such as a shorter retention. The advice says how to
 // confirm the loss: by an entry in the policy's suppressions or, if the policy lets the owners of a
@@ -7,7 +7,7 @@
 // The user must revoke a token, which is a tenant's credential for Tempo. Tokens are listed in a
 // ConfigMap, the "declaration", each with a name and a status. A CronJob issues the listed tokens,
 // and revokes the inactive ones. While an update of the list is refused, a leaked token may stay
-// valid. The advice names a smaller edit that passes.
+// valid. The advice suggests a smaller edit that passes.
 #include "policy/answer/refusal_note.hpp"
 
 #include <algorithm>
@@ -45,14 +45,14 @@ bool refuses_a_loss(const Decision& decision) {
 
 // Returns a line that counts the owners' expired and invalid entries, which may explain why a loss
 // is still refused. Returns "" if there are no such entries, or if no loss is refused.
-std::string note_on_ignored_entries(const Model& model, const Decision& decision) {
+std::string describe_ignored_confirmations(const Model& model, const Decision& decision) {
   std::vector<std::string> counts;
   std::size_t expired = 0;
   for (const Finding& finding : decision.findings)
     if (denies(finding)) expired = std::max(expired, finding.expired_confirmations);
   if (expired > 0) counts.push_back(std::to_string(expired) + " expired");
-  for (const auto& [fault, count] : model.ignored_confirmations.by_fault)
-    counts.push_back(std::to_string(count) + ' ' + fault);
+  for (const auto& [error_message, count] : model.ignored_confirmations.by_fault)
+    counts.push_back(std::to_string(count) + ' ' + error_message);
   if (counts.empty() || !refuses_a_loss(decision)) return {};
   return std::string("\n  Ignored entries of the ConfigMap ") + confirmations_config_map + ": " +
          joined(counts);
@@ -60,37 +60,36 @@ std::string note_on_ignored_entries(const Model& model, const Decision& decision
 
 // Before an upgrade, a Helm hook may try out the new contents of a ConfigMap by creating a copy
 // under another name. Returns whether the reviewed object is such a copy.
-bool is_trial_before_upgrade(const Decision& decision) {
+bool is_preflight_copy_review(const Decision& decision) {
   return decision.is_of_copy;
 }
 
 // Returns the label selector for the object's Helm release, or "" if that is not known.
-std::string selector_of_release(const kube::AdmissionRequest& request) {
+std::string format_release_selector(const kube::AdmissionRequest& request) {
   const std::string_view release = release_name_of(request);
   if (release.empty()) return {};
   return std::string(instance_label) + '=' + std::string(release);
 }
 
-// The Helm chart tempo-tenants writes the declaration, and marks its ConfigMaps with this
+// The Helm chart tempo-tenants, which writes the declared tenants, marks its ConfigMaps with this
 // annotation.
-bool is_of_tenants_chart(const kube::AdmissionRequest& request) {
+bool is_from_tenants_chart(const kube::AdmissionRequest& request) {
   return request.object.annotations().contains("tempo-admission.io/limits");
 }
 
-// If the refusal fails an upgrade of the chart tempo-tenants, Helm cannot deliver a revocation.
-// Returns the advice to edit the stored declaration with kubectl instead. Returns "" for any other
-// refusal.
-std::string note_on_revoking_without_helm(const kube::AdmissionRequest& request,
-                                          const Decision& decision) {
+// Returns advice on revoking a token with kubectl, if the refusal fails an upgrade of the chart
+// tempo-tenants, because Helm then cannot apply a revocation. Returns "" for any other refusal.
+std::string advise_revoking_without_helm(const kube::AdmissionRequest& request,
+                                         const Decision& decision) {
   const bool fails_upgrade =
-      request.operation == kube::Operation::update || is_trial_before_upgrade(decision);
-  const std::string selector = selector_of_release(request);
-  if (!fails_upgrade || selector.empty() || !is_of_tenants_chart(request)) return {};
+      request.operation == kube::Operation::update || is_preflight_copy_review(decision);
+  const std::string selector = format_release_selector(request);
+  if (!fails_upgrade || selector.empty() || !is_from_tenants_chart(request)) return {};
   const ShellCommand kubectl{"kubectl", "-n", request.namespace_name};
   const ShellCommand find_declaration = kubectl.with(
       {"get", "configmap", "-o", "name", "-l", selector + ",tempo-admission.io/tenants=true"});
-  // Deleting a token from the list does not revoke the token until an upgrade succeeds. So the
-  // words in parentheses tell the user how to list a deleted token again.
+  // Deleting a token from the list does not revoke it until an upgrade succeeds. So the part in
+  // parentheses explains how to list a deleted token again.
   return "\n  To revoke a token meanwhile, set only its status to inactive (if it is not listed, "
          "give its name to a copy of another token). The CronJob then ends it:\n    " +
          kubectl.with({"edit"}).text() + " $(" + find_declaration.text() + ")\n";
@@ -115,8 +114,8 @@ bool would_refuse_revocation(const Finding& finding, const Model& model) {
 
 // A refused change of access may be a rotation, which gives a leaked token a new password. Returns
 // the advice to revoke the token instead, or "" if a revocation would be refused too.
-std::string note_on_revoking_despite_errors(const Model& model, const Question& question,
-                                            const Decision& decision) {
+std::string advise_revoking_despite_errors(const Model& model, const Question& question,
+                                           const Decision& decision) {
   if (!updates_declared_access(question, decision)) return {};
   for (const Finding& finding : decision.findings)
     if (would_refuse_revocation(finding, model)) return {};
@@ -127,7 +126,7 @@ std::string note_on_revoking_despite_errors(const Model& model, const Question& 
 }  // namespace
 
 bool changes_config(const Model& model, const Question& question, const Decision& decision) {
-  if (is_trial_before_upgrade(decision)) return false;
+  if (is_preflight_copy_review(decision)) return false;
   const auto is_changed = [&](const std::string& key) {
     return changes_key(question.request, key);
   };
@@ -136,10 +135,8 @@ bool changes_config(const Model& model, const Question& question, const Decision
   });
 }
 
-// A finding about a loss offers its entry in two formats: `confirmation` for the policy, and
-// `owners_entry` for the owners' ConfigMap. Returns one command that stores all the owners'
-// entries, or "". Clears each `confirmation` that the command replaces, so that the denial shows
-// only one way to confirm.
+// A finding about a loss has its confirmation in two formats: `confirmation` for the policy, and
+// `owners_entry` for the owners' ConfigMap. One command stores all the `owners_entry` values.
 std::string take_owners_command(const Policy& policy, const Question& question,
                                 Decision& decision) {
   if (decision.allowed || !owners_may_confirm(policy, question)) return {};
@@ -153,13 +150,13 @@ std::string take_owners_command(const Policy& policy, const Question& question,
                          : build_confirmation_command(question.request.namespace_name, entries);
 }
 
-// Returns all advice for a denial. Helm appends its next error to the note's last line, so that
-// line must hold nothing that the user is meant to copy.
+// Helm appends its next error to the last line of the note, so that line must not contain anything
+// that the user should copy.
 std::string refusal_note(const Policy& policy, const Question& question, const Decision& decision,
                          const std::string& owners_command) {
   const Model& model = policy.model();
-  std::string note = note_on_ignored_entries(model, decision);
-  // Above this note, the denial prints each error with the entry for the policy that confirms it.
+  std::string note = describe_ignored_confirmations(model, decision);
+  // Above this note, the denial prints each error together with the suppression that confirms it.
   const auto shows_policy_entry = [](const Finding& finding) {
     return denies(finding) && !finding.confirmation.empty();
   };
@@ -172,15 +169,15 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
     note += "\n  If you intend this, confirm it with this command and try again:\n    " +
             owners_command +
             "\n  With GitOps, run only the part before the |, and commit its output first.";
-  // Charts restart pods by putting the checksum of tempo.yaml on the pod template. Helm goes on
+  // Charts restart pods by putting the checksum of tempo.yaml on the pod template. Helm continues
   // after a refused ConfigMap, so the pods may restart now, with the new checksum and the old file.
-  // The user's second attempt stores the new file, but changes no checksum and restarts no pod.
+  // The user's second attempt stores the new file, but leaves the checksum and the pods unchanged.
   if (refuses_a_loss(decision) && changes_config(model, question, decision))
     note +=
         "\n  If you go ahead, restart each pod of Tempo that has not restarted by "
         "itself.";
-  const std::string chart_note = note_on_revoking_without_helm(question.request, decision);
-  return note + (chart_note.empty() ? note_on_revoking_despite_errors(model, question, decision)
+  const std::string chart_note = advise_revoking_without_helm(question.request, decision);
+  return note + (chart_note.empty() ? advise_revoking_despite_errors(model, question, decision)
                                     : chart_note);
 }
 
@@ -192,10 +189,11 @@ std::optional<std::string> restart_advice(const Policy& policy, const Question& 
   if (!changes_config(policy.model(), question, decision)) return std::nullopt;
   const kube::AdmissionRequest& request = question.request;
   std::string advice = "Pods that do not roll now keep the old tempo.yaml, so restart them";
-  const std::string release = selector_of_release(request);
+  const std::string release_selector = format_release_selector(request);
   const std::string_view name = request.object.labels().find(name_label).value_or("");
-  if (release.empty() || !kube::is_dns_subdomain(name)) return advice;
-  const std::string selector = release + ',' + std::string(name_label) + '=' + std::string(name) +
+  if (release_selector.empty() || !kube::is_dns_subdomain(name)) return advice;
+  const std::string selector = release_selector + ',' + std::string(name_label) + '=' +
+                               std::string(name) +
                                ",app.kubernetes.io/component notin (gateway,memcached)";
   const ShellCommand kubectl{"kubectl", "-n", request.namespace_name};
   return advice + ": " +

@@ -1,7 +1,7 @@
-// These functions tell a user how to go on after the webhook has refused a write.
+// These functions advise a user how to proceed after the webhook has refused a write.
 //
-// A write that loses stored traces, as by a shorter retention, passes once the user confirms the
-// loss as intended. There are two ways to confirm:
+// A write that loses stored traces, for example by shortening a retention, passes once the user
+// confirms the loss as intended. There are two ways to confirm:
 //   - The administrator adds a suppression to the policy. The finding suggests its text.
 //   - If the policy allows it, the owners of the namespace run a kubectl command, which records the
 //     confirmation in a ConfigMap there.
@@ -34,10 +34,10 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::string refusal_note(const Policy& policy, const Question& question,
                                        const Decision& decision, const std::string& owners_command);
 
-// Returns the advice to restart Tempo's pods, or nullopt if the write leaves tempo.yaml alone. It
-// is meant for a write that was refused, confirmed and repeated. In the first attempt, Helm may
-// have updated the workloads although their ConfigMap was refused. The pods then have the checksum
-// of the new file already, so the second attempt does not restart them.
+// Returns the advice to restart Tempo's pods, or nullopt if the write does not change tempo.yaml.
+// It is for a write that was refused, confirmed and repeated. In the first attempt, Helm may have
+// updated the workloads although their ConfigMap was refused. The pods then have the checksum of
+// the new file already, so the second attempt does not restart them.
 [[nodiscard]] std::optional<std::string> restart_advice(const Policy& policy,
                                                         const Question& question,
                                                         const Decision& decision);

@@ -12,16 +12,16 @@
 namespace tempo_admission::policy {
 namespace {
 
-// An index beyond the text, such as 0 - 1, is outside every word.
+// Returns false for an index outside the text, including one that has wrapped around from 0 - 1.
 bool is_inside_word(std::string_view text, std::size_t index) {
   if (index >= text.size()) return false;
   const char character = text[index];
   return is_letter_or_digit(character) || character == '_' || character == '-';
 }
 
-// Returns where the quote or bracket that opens at `start` closes, or else `start`. A mark that
-// follows a letter opens nothing, because it may be an apostrophe.
-std::size_t end_of_enclosure(std::string_view text, std::size_t start) {
+// Returns the index of the quote or bracket that closes the one at `start`, or `start` if there is
+// none. A quote or bracket directly after a word is ignored, because it may be an apostrophe.
+std::size_t find_closing_delimiter(std::string_view text, std::size_t start) {
   constexpr std::string_view opening = "'\"`([{";
   constexpr std::string_view closing = "'\"`)]}";
   if (is_inside_word(text, start - 1)) return start;
@@ -38,22 +38,23 @@ bool starts_with_plain_word(std::string_view clause, std::string_view path) {
   return !word.empty() && std::ranges::all_of(word, is_lower) && !mentions(path, word);
 }
 
-// A flag, an assignment, an address or a host.
-bool is_word_to_paste(std::string_view word) {
+// Returns whether the word looks like a flag, an assignment, an address or a host name.
+bool is_pasteable_word(std::string_view word) {
   const bool is_host = std::ranges::count(word, '.') > 1 && is_lower(word.back());
   return is_host || word.starts_with('-') || word.find_first_of(":=/]}") != std::string_view::npos;
 }
 
-// A full stop there would be copied along: after a command, such a word, or the value of a key.
+// Returns whether the clause may end in a command, a pasteable word, or the value of a key or flag.
+// A full stop after such text would be copied along with it.
 bool may_end_in_text_to_paste(std::string_view clause) {
   for (const std::string_view mark : {"run: ", "kubectl -", " | "})
     if (clause.find(mark) != std::string_view::npos) return true;
-  const std::size_t blank = clause.rfind(' ');
-  if (blank == std::string_view::npos || clause.ends_with(')') || clause.ends_with('\''))
+  const std::size_t last_space = clause.rfind(' ');
+  if (last_space == std::string_view::npos || clause.ends_with(')') || clause.ends_with('\''))
     return false;
-  const std::string_view start = clause.substr(0, blank);
+  const std::string_view start = clause.substr(0, last_space);
   const std::string_view word_before = start.substr(start.rfind(' ') + 1);
-  return is_word_to_paste(clause.substr(blank + 1)) || word_before.ends_with(':') ||
+  return is_pasteable_word(clause.substr(last_space + 1)) || word_before.ends_with(':') ||
          word_before.starts_with('-');
 }
 
@@ -64,7 +65,7 @@ std::vector<std::string> clauses_of(std::string_view text) {
   std::vector<std::string> clauses;
   std::size_t start = 0;
   const std::size_t last = text.find(separator) == std::string_view::npos ? 0 : text.size();
-  for (std::size_t index = 0; index < last; index = end_of_enclosure(text, index) + 1) {
+  for (std::size_t index = 0; index < last; index = find_closing_delimiter(text, index) + 1) {
     if (!text.substr(index).starts_with(separator)) continue;
     if (index > start) clauses.emplace_back(text.substr(start, index - start));
     start = index + separator.size();
@@ -75,17 +76,18 @@ std::vector<std::string> clauses_of(std::string_view text) {
 
 bool mentions(std::string_view text, std::string_view name) {
   if (name.empty()) return false;
-  for (auto at = text.find(name); at != std::string_view::npos;
-       at = text.find(name, at + name.size()))
-    if (!is_inside_word(text, at - 1) && !is_inside_word(text, at + name.size())) return true;
+  for (auto position = text.find(name); position != std::string_view::npos;
+       position = text.find(name, position + name.size()))
+    if (!is_inside_word(text, position - 1) && !is_inside_word(text, position + name.size()))
+      return true;
   return false;
 }
 
 std::string without_quoted_text(std::string_view text) {
-  std::string own_words;
-  for (std::size_t index = 0; index < text.size(); index = end_of_enclosure(text, index) + 1)
-    own_words += text[index];
-  return own_words;
+  std::string unquoted;
+  for (std::size_t index = 0; index < text.size(); index = find_closing_delimiter(text, index) + 1)
+    unquoted += text[index];
+  return unquoted;
 }
 
 std::string as_sentences(std::span<const std::string> clauses, std::string_view path) {

@@ -1,6 +1,6 @@
-// Messages and hints are written as clauses in lower case with "; " between them, which suits a
-// report that gives each its own line. An answer of the webhook runs them together, so it prints
-// them as sentences.
+// Messages and hints are written as lower-case clauses separated by "; ". That suits reports, which
+// print each message and hint on a separate line. The webhook's answer joins them into one
+// paragraph, so these functions turn the clauses into sentences.
 #pragma once
 
 #include <span>
@@ -10,17 +10,18 @@
 
 namespace tempo_admission::policy {
 
-// Splits at each "; " outside quotes and brackets, so that a user's text stays whole.
+// Splits the text at each "; " outside quotes and brackets, so that quoted user input stays whole.
 [[nodiscard]] std::vector<std::string> clauses_of(std::string_view text);
 
-// Returns whether the text has the name, and not merely as a part of a longer word.
+// Returns whether the text contains `name` as a whole word, and not only inside a longer word.
 [[nodiscard]] bool mentions(std::string_view text, std::string_view name);
 
-// Drops all that is in quotes or brackets, where a message has the text of a user.
+// Returns the text without the parts in quotes or brackets, which is where messages put user input.
 [[nodiscard]] std::string without_quoted_text(std::string_view text);
 
-// A first word keeps its case if it is a name: if it has more than letters, or occurs in `path`.
-// The last sentence gets no full stop if it may end in something to paste.
+// Joins the clauses into capitalized sentences. A first word is not capitalized if it looks like an
+// identifier: it contains more than letters, or occurs in the field's `path`. The last sentence
+// gets no full stop if it may end in something that the user will paste.
 [[nodiscard]] std::string as_sentences(std::span<const std::string> clauses, std::string_view path);
 
 }  // namespace tempo_admission::policy

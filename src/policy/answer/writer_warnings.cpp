@@ -38,41 +38,42 @@ bool is_in_unlabelled_object(const Finding& finding) {
 }
 
 // Returns whether an unchanged file could get this warning on every write. For other findings, the
-// rules themselves leave out what the stored object has too.
+// rules themselves omit problems that the stored object already has.
 bool may_repeat_on_every_write(const Finding& finding) {
   const bool depends_on_tempo_version = finding.what.is_of_some_versions;
   return is_in_unlabelled_object(finding) || depends_on_tempo_version ||
          finding.what.code == code::configmap_plaintext_credential.code;
 }
 
-bool changes_version(const kube::AdmissionRequest& request) {
+bool changes_version_label(const kube::AdmissionRequest& request) {
   return request.object.labels().find(kube::version_label) !=
          request.old_object.labels().find(kube::version_label);
 }
 
-// Helm goes on after a refused update. If it then fails to create an object, it prints only that
-// error, and the warnings. Under `strictUpdates`, a refused tempo.yaml or file for another version
-// can cause just that, because a new component does not start on the stored file. kubectl prints
-// every error. tests/e2e/test_refusals_in_clients.py shows both.
-bool may_be_hidden_by_its_effect(const Model& model, const Question& question,
-                                 const Decision& decision) {
+// Returns whether Helm may not show this denial, so that it must be repeated as warnings. Helm
+// continues after a refused update. If it then fails to create an object, it prints only that error
+// and the warnings. With `strictUpdates`, refusing a new tempo.yaml or a file for a new version can
+// cause such a failure, because a new component would not start with the stored file. kubectl
+// prints every error. tests/e2e/test_refusals_in_clients.py shows both.
+bool may_helm_hide_denial(const Model& model, const Question& question, const Decision& decision) {
   const kube::AdmissionRequest& request = question.request;
   const bool updates_files = request.operation == kube::Operation::update &&
                              (request.is_core("ConfigMap") || request.is_core("Secret"));
   const bool is_by_kubectl =
       request.options["fieldManager"].string_or_empty().starts_with("kubectl");
   return model.has_strict_updates && updates_files && !is_by_kubectl &&
-         (changes_config(model, question, decision) || changes_version(request));
+         (changes_config(model, question, decision) || changes_version_label(request));
 }
 
 // Returns whether the write changes the finding's file, or the label with Tempo's version.
 bool changes_file_or_version(const kube::AdmissionRequest& request, const Finding& finding) {
-  return changes_key(request, finding.key) || changes_version(request);
+  return changes_key(request, finding.key) || changes_version_label(request);
 }
 
-// A finding may hold only for some versions of Tempo. Returns whether such a finding can wait for
-// the review of the workload, whose image tells the version.
-bool is_left_to_workload(const Model& model, const Question& question, const Finding& finding) {
+// Returns whether the finding applies only to some versions of Tempo, and can wait for the review
+// of the workload, whose image shows the version.
+bool is_deferred_to_workload_review(const Model& model, const Question& question,
+                                    const Finding& finding) {
   if (!finding.what.is_of_some_versions) return false;
   // The workload may lack the labels too, and then gets no review.
   if (is_in_unlabelled_object(finding)) return false;
@@ -83,10 +84,10 @@ bool is_left_to_workload(const Model& model, const Question& question, const Fin
          reviews_mounted_files(model, question);
 }
 
-// Returns the numbers of the unchanged lines that contain a ${VARIABLE}. `key` names the file in
-// the object's data. A line is unchanged if the stored file has the same text anywhere.
-std::set<std::uint32_t> unchanged_variables(const kube::AdmissionRequest& request,
-                                            const std::string& key) {
+// Returns the numbers of the unchanged lines that contain a ${VARIABLE}. `key` is the file's key in
+// the object's data. A line is unchanged if the stored file has the same line anywhere.
+std::set<std::uint32_t> find_unchanged_variable_lines(const kube::AdmissionRequest& request,
+                                                      const std::string& key) {
   const auto has_variable = [](std::string_view line) { return line.find("${") != line.npos; };
   std::multiset<std::string_view> stored_lines;
   for (auto text = request.old_object.data().find(key).value_or(""); !text.empty();)
@@ -104,44 +105,48 @@ std::set<std::uint32_t> unchanged_variables(const kube::AdmissionRequest& reques
 // Tempo expands variables only with the flag -config.expand-env, so some findings depend on that
 // flag. This drops such a finding if its line has a variable and is unchanged. The writer was
 // warned when the line was first stored.
-void drop_unchanged_variables(const kube::AdmissionRequest& request,
-                              std::vector<Finding>& findings) {
+void drop_findings_on_unchanged_variables(const kube::AdmissionRequest& request,
+                                          std::vector<Finding>& findings) {
   std::map<std::string, std::set<std::uint32_t>> lines_by_key;
   std::erase_if(findings, [&](const Finding& finding) {
     const bool depends_on_expansion = finding.evidence.has(Evidence::one_reading);
     if (!depends_on_expansion) return false;
     const auto [lines, is_first] = lines_by_key.try_emplace(finding.key);
-    if (is_first) lines->second = unchanged_variables(request, finding.key);
+    if (is_first) lines->second = find_unchanged_variable_lines(request, finding.key);
     return lines->second.contains(finding.what.position.line);
   });
 }
 
-// Returns the findings to warn of. A finding that refuses the write is in the denial instead.
-std::vector<Finding> worth_a_warning(const Model& model, const Question& question,
-                                     const Decision& decision) {
+// Returns the findings to report as warnings. A finding that refuses the write is in the denial
+// instead.
+std::vector<Finding> select_findings_for_warnings(const Model& model, const Question& question,
+                                                  const Decision& decision) {
   const kube::AdmissionRequest& request = question.request;
   const bool holds_files = request.is_core("ConfigMap") || request.is_core("Secret");
-  std::vector<Finding> kept;
-  std::ranges::copy_if(decision.findings, std::back_inserter(kept), [&](const Finding& finding) {
-    if (denies(finding) || is_left_to_workload(model, question, finding)) return false;
-    // Warn only once, when the change is stored. After a refusal, the retry gets the warning.
-    if (holds_files && may_repeat_on_every_write(finding))
-      return decision.allowed && changes_file_or_version(request, finding);
-    return true;
-  });
-  drop_unchanged_variables(request, kept);
-  // An error gets no warning, but beside it no warning may say that the write passes.
+  std::vector<Finding> selected;
+  std::ranges::copy_if(
+      decision.findings, std::back_inserter(selected), [&](const Finding& finding) {
+        if (denies(finding) || is_deferred_to_workload_review(model, question, finding))
+          return false;
+        // Warn only once, when the change is stored. After a refusal, the retry gets the warning.
+        if (holds_files && may_repeat_on_every_write(finding))
+          return decision.allowed && changes_file_or_version(request, finding);
+        return true;
+      });
+  drop_findings_on_unchanged_variables(request, selected);
+  // One error is included so that caller_warnings() does not claim that the write passes. The error
+  // itself does not become a warning.
   const auto error = std::ranges::find_if(decision.findings, denies);
-  if (!kept.empty() && error != decision.findings.end()) kept.push_back(*error);
-  return kept;
+  if (!selected.empty() && error != decision.findings.end()) selected.push_back(*error);
+  return selected;
 }
 
 // Returns a warning for each loss of traces that passes because the user has confirmed it. If there
 // is such a loss and tempo.yaml changes, the advice to restart the pods follows.
-std::vector<std::string> warnings_of_confirmed_losses(const Policy& policy,
-                                                      const Question& question,
-                                                      const Decision& decision,
-                                                      std::string_view object_name) {
+std::vector<std::string> build_confirmed_loss_warnings(const Policy& policy,
+                                                       const Question& question,
+                                                       const Decision& decision,
+                                                       std::string_view object_name) {
   std::vector<std::string> warnings = confirmed_losses(decision, object_name);
   if (auto advice = restart_advice(policy, question, decision); advice && !warnings.empty())
     warnings.push_back(*std::move(advice));
@@ -158,22 +163,23 @@ std::vector<std::string> warnings_for_writer(const Policy& policy, const Questio
   const kube::AdmissionRequest& request = question.request;
   const std::string_view name =
       request.name.empty() ? request.object.generate_name() : request.name;
-  const auto as_warning_texts = [&](const std::vector<Finding>& findings) {
+  const auto format_warnings = [&](const std::vector<Finding>& findings) {
     return caller_warnings(findings, name);
   };
-  // A Service holds none of Tempo's files, so the filters above do not apply.
-  if (request.is_core("Service")) return as_warning_texts(decision.findings);
+  // A Service holds none of Tempo's files, so its findings need no filtering.
+  if (request.is_core("Service")) return format_warnings(decision.findings);
 
   std::vector<std::string> warnings;
   if (decision.allowed) {
     // A Helm hook may try out a change on a copy of the ConfigMap. Such a copy loses no traces.
     if (!decision.is_of_copy)
-      warnings = warnings_of_confirmed_losses(policy, question, decision, name);
-  } else if (may_be_hidden_by_its_effect(policy.model(), question, decision)) {
+      warnings = build_confirmed_loss_warnings(policy, question, decision, name);
+  } else if (may_helm_hide_denial(policy.model(), question, decision)) {
     warnings = denial_as_warnings(decision.findings, request.name, owners_command);
   }
-  std::ranges::move(as_warning_texts(worth_a_warning(policy.model(), question, decision)),
-                    std::back_inserter(warnings));
+  std::ranges::move(
+      format_warnings(select_findings_for_warnings(policy.model(), question, decision)),
+      std::back_inserter(warnings));
   return warnings;
 }
 

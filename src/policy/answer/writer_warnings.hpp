@@ -12,7 +12,7 @@
 
 namespace tempo_admission::policy {
 
-// Returns the texts for the field `warnings` of the admission response. `question` holds the
+// Returns the strings for the field `warnings` of the admission response. `question` holds the
 // request, and `decision` holds its findings.
 //
 // A write may be refused because it would delete stored traces. If the namespace's owners intend

@@ -1,5 +1,5 @@
-// Compares the sets of names that globs with '*' and '?' match. The comparison is approximate: in
-// doubt, may_overlap() returns true and includes() returns false. An empty list of globs stands for
+// Compares the sets of names that globs with '*' and '?' match. The comparison is approximate: when
+// unsure, may_overlap() returns true and includes() returns false. An empty list of globs matches
 // every name.
 #include "policy/model/glob_sets.hpp"
 
@@ -23,14 +23,14 @@ bool is_plain_name(std::string_view glob) {
 bool may_share_name(std::string_view left, std::string_view right) {
   if (is_plain_name(left)) return matches_glob(right, left);
   if (is_plain_name(right)) return matches_glob(left, right);
-  const auto head = [](std::string_view glob) {
+  const auto literal_prefix = [](std::string_view glob) {
     return glob.substr(0, glob.find_first_of(wildcards));
   };
-  const auto tail = [](std::string_view glob) {
+  const auto literal_suffix = [](std::string_view glob) {
     return glob.substr(glob.find_last_of(wildcards) + 1);
   };
-  return (left.starts_with(head(right)) || right.starts_with(head(left))) &&
-         (left.ends_with(tail(right)) || right.ends_with(tail(left)));
+  return (left.starts_with(literal_prefix(right)) || right.starts_with(literal_prefix(left))) &&
+         (left.ends_with(literal_suffix(right)) || right.ends_with(literal_suffix(left)));
 }
 
 // Returns whether one of the outer globs matches every name that `inner` matches. The text of
@@ -39,7 +39,7 @@ bool includes_glob(const Globs& outer, const std::string& inner) {
   if (outer.empty()) return true;
   return std::ranges::any_of(outer, [&](const std::string& glob) {
     if (glob == inner) return true;
-    // A '?' must not stand for a '*': "a?" matches the text "a*", but not the name "abc".
+    // A '?' must not match a '*' in `inner`: "a?" matches the string "a*", but not the name "abc".
     const bool may_mislead =
         glob.find('?') != std::string::npos && inner.find('*') != std::string::npos;
     return !may_mislead && matches_glob(glob, inner);

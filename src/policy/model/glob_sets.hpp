@@ -6,11 +6,11 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether some name may match both lists. In doubt, the answer is true.
+// Returns whether some name may match both lists. Returns true if that cannot be decided.
 [[nodiscard]] bool may_overlap(const Globs& left, const Globs& right);
 
 // Returns whether `outer` matches every name that `inner` matches, as ["team-*"] does for
-// ["team-a"]. In doubt, the answer is false.
+// ["team-a"]. Returns false if that cannot be decided.
 [[nodiscard]] bool includes(const Globs& outer, const Globs& inner);
 
 }  // namespace tempo_admission::policy

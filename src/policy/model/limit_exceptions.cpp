@@ -27,12 +27,12 @@ Precedence precedence_of(const Limit& limit) {
   return limit.tenants.empty() ? Precedence::for_namespaces : Precedence::for_tenants;
 }
 
-// Frees the `excepted` tenants from one bound of `general`. `min_or_max` points to that member: it
-// is &Limit::min or &Limit::max.
+// Exempts the `excepted` tenants from one bound of `general`. `min_or_max` is &Limit::min or
+// &Limit::max.
 //
-// The other demands of `general`, such as its pattern, must still apply to these tenants. So the
-// bound moves out of `general` into a new limit that spares them. Returns the new limit.
-Limit split_off(Bound min_or_max, Limit& general, const Globs& excepted) {
+// The other constraints of `general`, such as its pattern, must still apply to these tenants. So
+// the bound is moved from `general` into a new limit that excludes them. Returns the new limit.
+Limit split_off_bound(Bound min_or_max, Limit& general, const Globs& excepted) {
   Limit bound_only = general;
   for (const Demand& demand : limit_demands) demand.remove_from(bound_only);
   bound_only.*min_or_max = std::exchange(general.*min_or_max, std::nullopt);
@@ -51,7 +51,7 @@ void record_ended_exception(const Limit& exception, std::chrono::sys_days last_d
   }
 }
 
-// Frees the tenants of each exception from the min, or the max, of the limits that it replaces.
+// Exempts the tenants of each exception from the min, or the max, of the limits that it replaces.
 void apply_exceptions(Bound min_or_max, std::vector<Limit>& limits) {
   std::vector<const Limit*> exceptions;
   for (const Limit& limit : limits)
@@ -63,14 +63,14 @@ void apply_exceptions(Bound min_or_max, std::vector<Limit>& limits) {
     bool is_replaced_for_all = false;
     for (const Limit* exception : exceptions) {
       if (!takes_precedence(*exception, general)) continue;
-      // An exception that names no tenants is for all tenants.
+      // An exception that lists no tenants applies to all tenants.
       is_replaced_for_all |= exception->tenants.empty();
       std::ranges::copy(exception->tenants, std::back_inserter(excepted));
     }
     if (is_replaced_for_all)
       general.*min_or_max = std::nullopt;
     else if (!excepted.empty())
-      split_limits.push_back(split_off(min_or_max, general, excepted));
+      split_limits.push_back(split_off_bound(min_or_max, general, excepted));
   }
   limits.insert(limits.end(), split_limits.begin(), split_limits.end());
 }
@@ -85,7 +85,7 @@ bool takes_precedence(const Limit& exception, const Limit& general) {
          is_mode_as_strict;
 }
 
-// If the time is unknown, every last day counts as past.
+// If `now` is nullopt, every limit with an end date counts as expired.
 std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
                              std::optional<std::chrono::sys_seconds> now,
                              std::vector<Limit> limits) {

@@ -21,36 +21,37 @@
 namespace tempo_admission::policy {
 namespace {
 
-void lower_to(Mode ceiling, Model& model) {
-  const auto lower_each = [ceiling](auto& rules) {
+void lower_modes_to_ceiling(Mode ceiling, Model& model) {
+  const auto cap_each = [ceiling](auto& rules) {
     for (auto& rule : rules) rule.mode = under_ceiling(rule.mode, ceiling);
   };
-  lower_each(model.services);
-  lower_each(model.texts);
-  lower_each(model.rollouts);
-  lower_each(model.retention);
-  lower_each(model.rule_names);
+  cap_each(model.services);
+  cap_each(model.texts);
+  cap_each(model.rollouts);
+  cap_each(model.retention);
+  cap_each(model.rule_names);
   model.loss_mode = under_ceiling(model.loss_mode, ceiling);
 }
 
-Policy lowered_to(Mode ceiling, Model model) {
-  lower_to(ceiling, model);
+Policy make_capped_policy(Mode ceiling, Model model) {
+  lower_modes_to_ceiling(ceiling, model);
   return Policy(std::make_shared<const Model>(std::move(model)));
 }
 
 }  // namespace
 
-// Stores the entries, and builds a lowered copy of the policy for each ceiling. A request then only
-// has to pick a copy. `by_ceiling` is indexed by Mode, and stays empty without entries.
+// Stores the entries, and builds a capped copy of the policy for each ceiling. A request then only
+// has to pick a copy. `by_ceiling` is indexed by Mode, and stays empty if there are no entries.
 void set_namespace_modes(std::vector<NamespaceMode> entries, Model& model) {
   if (entries.empty()) return;
-  model.by_ceiling = {lowered_to(Mode::off, model), lowered_to(Mode::audit, model),
-                      lowered_to(Mode::warn, model), lowered_to(Mode::enforce, model)};
+  model.by_ceiling = {make_capped_policy(Mode::off, model), make_capped_policy(Mode::audit, model),
+                      make_capped_policy(Mode::warn, model),
+                      make_capped_policy(Mode::enforce, model)};
   model.namespace_modes = std::move(entries);
 }
 
-// Returns an edited copy of the policy. Its lowered copies are built anew, so they have the edit
-// too.
+// Returns an edited copy of the policy. The capped copies for `namespaceModes` are rebuilt, so they
+// include the edit.
 Policy edited(const Policy& policy, const std::function<void(Model&)>& edit) {
   Model model = without_namespace_modes(policy).model();
   edit(model);
@@ -59,15 +60,15 @@ Policy edited(const Policy& policy, const std::function<void(Model&)>& edit) {
 }
 
 Policy capped_at(Mode ceiling, const Policy& policy) {
-  return edited(policy, [ceiling](Model& model) { lower_to(ceiling, model); });
+  return edited(policy, [ceiling](Model& model) { lower_modes_to_ceiling(ceiling, model); });
 }
 
 const std::vector<NamespaceMode>& namespace_modes(const Policy& policy) {
   return policy.model().namespace_modes;
 }
 
-// Only the first 63 bytes of the name are matched. No namespace has a longer name, and the cut
-// bounds the work for a forged one.
+// Only the first 63 bytes of the name are matched. No real namespace has a longer name, and
+// truncating bounds the work for a forged one.
 Mode namespace_ceiling(const Policy& policy, std::string_view namespace_name) {
   constexpr std::size_t max_name_bytes = 63;
   if (namespace_name.empty()) return Mode::enforce;
@@ -83,10 +84,10 @@ Mode ceiling_of_unlisted(const Policy& policy) {
 }
 
 const Policy& in_namespace(const Policy& policy, std::string_view namespace_name) {
-  const std::vector<Policy>& lowered = policy.model().by_ceiling;
-  return lowered.empty()
+  const std::vector<Policy>& capped_policies = policy.model().by_ceiling;
+  return capped_policies.empty()
              ? policy
-             : lowered[static_cast<std::size_t>(namespace_ceiling(policy, namespace_name))];
+             : capped_policies[static_cast<std::size_t>(namespace_ceiling(policy, namespace_name))];
 }
 
 // If the request's namespace is only a guess, no ceiling is applied.
@@ -108,8 +109,7 @@ Mode strictest_mode(const Policy& policy) {
   return mode;
 }
 
-// Returns the strictest ceiling among the namespaces that match the globs, or among all for an
-// empty list. A namespace that no entry matches has the ceiling enforce.
+// A namespace that no entry matches has the ceiling enforce.
 Mode highest_ceiling(const Policy& policy, const std::vector<std::string>& namespaces) {
   Mode highest = Mode::off;
   // The first matching entry decides, so a glob is dropped once an entry covers all of it.

@@ -1,4 +1,4 @@
-// The ports of a Service that a rule or a template asks for.
+// A list of Service ports, by name or number, as a rule or an annotation template specifies them.
 #pragma once
 
 #include <cstdint>
@@ -14,12 +14,13 @@ struct PortList {
   std::vector<std::int64_t> numbers = {};  // A number matches a `targetPort` or a `port`.
 
   [[nodiscard]] bool empty() const { return names.empty() && numbers.empty(); }
-  // Returns the port for the first name or number that the Service has, or null. A `targetPort`
-  // wins over a `port` of the same number. Only a port that can serve HTTP counts.
+  // Returns the first of `ports` that matches an entry of this list, trying the entries in order,
+  // or null. A `targetPort` wins over a `port` of the same number. Only ports that can serve HTTP
+  // count.
   [[nodiscard]] const kube::ServicePort* first_in(
       const std::vector<kube::ServicePort>& ports) const;
   [[nodiscard]] bool is_subset_of(const PortList& other) const;
-  // Returns words to follow "port", such as "named http-metrics" or "numbered 3200 or 3100".
+  // Returns a phrase to follow "port", such as "named http-metrics" or "numbered 3200 or 3100".
   [[nodiscard]] std::string words() const;
 
   friend bool operator==(const PortList&, const PortList&) = default;

@@ -23,8 +23,8 @@ bool asks_for_scrapes(const ServiceRule& rule) {
   });
 }
 
-// Returns whether the Service has one of the rule's types, and is headless or not as the rule asks.
-// A condition that the rule leaves out is met by every Service.
+// Returns whether the Service matches the rule's `types` and `headless` conditions. Every Service
+// matches a condition that the rule omits.
 bool takes_type(const ServiceRule& rule, const kube::Object& service) {
   if (rule.types.empty() && !rule.is_headless.has_value()) return true;
   const kube::JsonValue spec = service.json()["spec"];

@@ -21,7 +21,8 @@ std::vector<std::string> exempt_users(const Policy& policy) {
   return names;
 }
 
-bool UsedSuppressions::holds_in(std::size_t index, std::string_view namespace_name) const {
+bool UsedSuppressions::is_active_in_namespace(std::size_t index,
+                                              std::string_view namespace_name) const {
   const Suppression& suppression = model_.suppressions[index];
   return !suppression.has_expired(now_) &&
          (suppression.namespaces.empty() || matches_any(suppression.namespaces, namespace_name));
@@ -32,7 +33,7 @@ void UsedSuppressions::add(const Diagnostic& suppressed, std::string_view reason
   for (std::size_t i = 0; i < model_.suppressions.size(); ++i) {
     const Suppression& suppression = model_.suppressions[i];
     if (suppression.code == suppressed.code && suppression.reason == reason &&
-        holds_in(i, namespace_name) &&
+        is_active_in_namespace(i, namespace_name) &&
         (suppression.tenants.empty() || suppressed.tenant_name.empty() ||
          matches_any(suppression.tenants, suppressed.tenant_name)))
       indexes_.insert(i);
@@ -41,7 +42,7 @@ void UsedSuppressions::add(const Diagnostic& suppressed, std::string_view reason
 
 void UsedSuppressions::add_unlisted(std::string_view namespace_name) {
   for (std::size_t i = 0; i < model_.suppressions.size(); ++i)
-    if (holds_in(i, namespace_name)) indexes_.insert(i);
+    if (is_active_in_namespace(i, namespace_name)) indexes_.insert(i);
 }
 
 std::vector<PolicyException> UsedSuppressions::exceptions() const {

@@ -25,40 +25,41 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A name is often misspelt, and as often too long or too short, like prod and production.
-std::optional<std::string_view> name_meant_by(std::string_view wanted,
-                                              const std::vector<std::string_view>& found) {
+// Returns the actual name that the user probably intended, or nullopt. That is a name with a
+// similar spelling, or a longer or shorter form, as with "prod" and "production".
+std::optional<std::string_view> guess_intended_name(
+    std::string_view expected_name, const std::vector<std::string_view>& actual_names) {
   constexpr std::size_t min_shared_bytes = 4;
-  if (const auto near = nearest_name(wanted, found)) return near;
-  for (const std::string_view name : found)
-    if (std::min(name.size(), wanted.size()) >= min_shared_bytes &&
-        (name.starts_with(wanted) || wanted.starts_with(name)))
+  if (const auto close_match = nearest_name(expected_name, actual_names)) return close_match;
+  for (const std::string_view name : actual_names)
+    if (std::min(name.size(), expected_name.size()) >= min_shared_bytes &&
+        (name.starts_with(expected_name) || expected_name.starts_with(name)))
       return name;
   return std::nullopt;
 }
 
-MissedTarget missed_label(const ObjectFilter& filter, const kube::AdmissionRequest& request) {
+MissedTarget make_label_miss(const ObjectFilter& filter, const kube::AdmissionRequest& request) {
   const kube::StringMap& labels = request.object.labels();
   const kube::SelectorRequirement* unmet = unmet_requirement(filter, labels);
   MissedTarget miss{
       .condition = TestedCondition::label,
-      .words = missed_condition(filter, request),
+      .explanation = missed_condition(filter, request),
       .matched_label_count = static_cast<std::size_t>(unmet - filter.selector.requirements.data())};
   if (unmet->op != kube::SelectorOperator::in) return miss;
-  miss.wanted = unmet->values;
-  if (const auto value = labels.find(unmet->key)) miss.found.emplace(*value);
+  miss.expected_names = unmet->values;
+  if (const auto value = labels.find(unmet->key)) miss.actual_names.emplace(*value);
   return miss;
 }
 
-std::optional<MissedTarget> missed_by_filter(const ObjectFilter& filter,
-                                             const kube::AdmissionRequest& request) {
+std::optional<MissedTarget> explain_filter_miss(const ObjectFilter& filter,
+                                                const kube::AdmissionRequest& request) {
   switch (mismatch(filter, request.object, request)) {
     case Mismatch::none:
       break;
     case Mismatch::chart:
       return MissedTarget{TestedCondition::chart, missed_condition(filter, request)};
     case Mismatch::labels:
-      return missed_label(filter, request);
+      return make_label_miss(filter, request);
     case Mismatch::namespace_name:
       return make_name_miss(TestedCondition::namespace_name, "namespace", filter.namespaces,
                             {std::string(request.namespace_name)});
@@ -73,30 +74,31 @@ std::optional<MissedTarget> missed_by_filter(const ObjectFilter& filter,
 
 }  // namespace
 
-std::optional<std::string_view> MissedTarget::similar_name() const {
-  const std::vector<std::string_view> names(found.begin(), found.end());
-  for (const std::string& name : wanted)
-    if (const auto meant = name_meant_by(name, names); meant && meant != name) return meant;
+std::optional<std::string_view> MissedTarget::find_similar_name() const {
+  const std::vector<std::string_view> names(actual_names.begin(), actual_names.end());
+  for (const std::string& name : expected_names)
+    if (const auto suggestion = guess_intended_name(name, names); suggestion && suggestion != name)
+      return suggestion;
   return std::nullopt;
 }
 
-std::string MissedTarget::text() const {
-  const auto meant = similar_name();
-  return meant ? words + "; did you mean " + in_quotes(*meant) + '?' : words;
+std::string MissedTarget::format_message() const {
+  const auto suggestion = find_similar_name();
+  return suggestion ? explanation + "; did you mean " + in_quotes(*suggestion) + '?' : explanation;
 }
 
-MissedTarget make_name_miss(TestedCondition condition, const std::string& noun, const Globs& wanted,
-                            std::set<std::string> found) {
+MissedTarget make_name_miss(TestedCondition condition, const std::string& noun,
+                            const Globs& expected_names, std::set<std::string> actual_names) {
   return {.condition = condition,
-          .words = "is only for the " + noun + (wanted.size() == 1 ? " " : "s ") +
-                   first_few(wanted, max_listed_names),
-          .wanted = wanted,
-          .found = std::move(found)};
+          .explanation = "is only for the " + noun + (expected_names.size() == 1 ? " " : "s ") +
+                         first_few(expected_names, max_listed_names),
+          .expected_names = expected_names,
+          .actual_names = std::move(actual_names)};
 }
 
 std::optional<MissedTarget> explain_miss(const ServiceRule& rule,
                                          const kube::AdmissionRequest& request) {
-  if (auto miss = missed_by_filter(rule.filter, request)) return miss;
+  if (auto miss = explain_filter_miss(rule.filter, request)) return miss;
   if (!takes_type(rule, request.object))
     return MissedTarget{TestedCondition::content, type_wanted_by(rule)};
   const std::vector<kube::ServicePort> ports = request.object.service_ports();
@@ -106,7 +108,7 @@ std::optional<MissedTarget> explain_miss(const ServiceRule& rule,
   if (!takes_ports(rule, ports)) {
     MissedTarget miss{TestedCondition::content, "needs a TCP port " + rule.ports.words(),
                       rule.ports.names};
-    for (const kube::ServicePort& port : ports) miss.found.emplace(port.name);
+    for (const kube::ServicePort& port : ports) miss.actual_names.emplace(port.name);
     return miss;
   }
   if (!has_any(rule.skip_when_annotation, request.object.annotations())) return std::nullopt;
@@ -115,7 +117,7 @@ std::optional<MissedTarget> explain_miss(const ServiceRule& rule,
 
 std::optional<MissedTarget> explain_miss(const TextRule& rule,
                                          const kube::AdmissionRequest& request) {
-  if (auto miss = missed_by_filter(rule.filter, request)) return miss;
+  if (auto miss = explain_filter_miss(rule.filter, request)) return miss;
   if (std::ranges::any_of(rule.keys,
                           [&](const std::string& key) { return holds_key(request.object, key); }))
     return std::nullopt;
@@ -124,12 +126,12 @@ std::optional<MissedTarget> explain_miss(const TextRule& rule,
   return make_name_miss(TestedCondition::content, "key", rule.keys, std::move(keys));
 }
 
-void keep_closest_miss(const MissedTarget& miss, std::optional<MissedTarget>& nearest) {
-  if (!nearest || std::tie(miss.condition, miss.matched_label_count) >
-                      std::tie(nearest->condition, nearest->matched_label_count))
-    nearest = miss;
-  else if (miss.condition == nearest->condition && miss.wanted == nearest->wanted)
-    nearest->found.insert(miss.found.begin(), miss.found.end());
+void keep_closest_miss(const MissedTarget& miss, std::optional<MissedTarget>& closest) {
+  if (!closest || std::tie(miss.condition, miss.matched_label_count) >
+                      std::tie(closest->condition, closest->matched_label_count))
+    closest = miss;
+  else if (miss.condition == closest->condition && miss.expected_names == closest->expected_names)
+    closest->actual_names.insert(miss.actual_names.begin(), miss.actual_names.end());
 }
 
 }  // namespace tempo_admission::policy

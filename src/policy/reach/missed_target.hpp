@@ -1,4 +1,5 @@
-// Finds the condition that keeps a rule or a limit from its objects, and the name that was meant.
+// Explains why a rule or limit does not apply to an object (a "miss"), and suggests the name that
+// the user may have intended.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +16,7 @@
 
 namespace tempo_admission::policy {
 
-// The conditions are tested in this order, so an object that misses a later one has come nearer.
+// The conditions are tested in this order, so an object that fails a later one is a closer match.
 enum class TestedCondition : std::uint8_t {
   chart,
   label,
@@ -26,34 +27,38 @@ enum class TestedCondition : std::uint8_t {
   exemption,
   namespace_of_limit,
   tenant,
-  readable_file  // The wanted tenant may be in a file that could not be read.
+  readable_file  // The tenant may be in a file that could not be read.
 };
 
 struct MissedTarget {
   TestedCondition condition = TestedCondition::chart;
-  std::string words;  // They follow the rule's name: "is only for the namespace tracing".
-  Globs wanted = {};
-  std::set<std::string> found = {};  // what the objects have instead
-  std::size_t matched_label_count =
-      0;  // the requirements of the selector before the one that is missed
+  // A phrase to follow the rule's name, such as "is only for the namespace tracing".
+  std::string explanation;
+  Globs expected_names = {};
+  std::set<std::string> actual_names = {};  // The names that the objects have instead.
+  // How many of the selector's requirements matched before the one that failed.
+  std::size_t matched_label_count = 0;
 
-  // Returns a found name that resembles a wanted one, and so may have been meant.
-  [[nodiscard]] std::optional<std::string_view> similar_name() const;
-  // Returns the words, and a similar name if one was found.
-  [[nodiscard]] std::string text() const;
+  // Returns an actual name that resembles an expected one, and so may have been intended.
+  [[nodiscard]] std::optional<std::string_view> find_similar_name() const;
+  // Returns the explanation, followed by "did you mean ...?" if there is a similar name.
+  [[nodiscard]] std::string format_message() const;
 };
 
-// `noun` is the singular, such as "namespace".
+// Returns a miss for an object that has none of the expected names. `noun` is the kind of name in
+// the singular, such as "namespace".
 [[nodiscard]] MissedTarget make_name_miss(TestedCondition condition, const std::string& noun,
-                                          const Globs& wanted, std::set<std::string> found);
+                                          const Globs& expected_names,
+                                          std::set<std::string> actual_names);
 
-// These return nullopt if the rule selects the request's object.
+// Both overloads return nullopt if the rule selects the request's object.
 [[nodiscard]] std::optional<MissedTarget> explain_miss(const ServiceRule& rule,
                                                        const kube::AdmissionRequest& request);
 [[nodiscard]] std::optional<MissedTarget> explain_miss(const TextRule& rule,
                                                        const kube::AdmissionRequest& request);
 
-// Keeps the nearer miss. Of two that are equally near, it joins what they have found.
-void keep_closest_miss(const MissedTarget& miss, std::optional<MissedTarget>& nearest);
+// Stores `miss` in `closest` if it is a closer match. If both failed the same condition, merges
+// their actual names.
+void keep_closest_miss(const MissedTarget& miss, std::optional<MissedTarget>& closest);
 
 }  // namespace tempo_admission::policy

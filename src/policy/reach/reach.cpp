@@ -45,8 +45,9 @@ namespace {
 
 using TenantNames = std::set<std::string>;
 
-// A rule with a selector of the user's can miss, even if it has a built-in name.
-bool is_own_rule(const Rule& rule, const auto& built_in_rules) {
+// Returns whether the rule is active and user-defined. A rule with a built-in name counts if the
+// user has changed its selector, because it may then match nothing.
+bool is_user_defined_rule(const Rule& rule, const auto& built_in_rules) {
   return rule.mode != Mode::off && std::ranges::none_of(built_in_rules, [&](const Rule& built_in) {
            return built_in.name == rule.name &&
                   std::ranges::is_permutation(built_in.filter.selector.requirements,
@@ -54,13 +55,14 @@ bool is_own_rule(const Rule& rule, const auto& built_in_rules) {
          });
 }
 
-// Returns the tenants as the rules see them, or nullopt if the file is unreadable. For example,
-// Tempo reads an unquoted 0042 as the tenant 34. The names count even if a field has an error.
-std::optional<TenantNames> tenant_names_in(std::string_view overrides, const ChosenVersion& version,
-                                           const Model& model) {
+// Returns the tenant names as Tempo reads them, or nullopt if the file is unreadable. For example,
+// Tempo reads an unquoted 0042 as the tenant 34. The names are returned even if a field has an
+// error.
+std::optional<TenantNames> read_tenant_names(std::string_view overrides,
+                                             const ChosenVersion& version, const Model& model) {
   tempo::TempoProcess process = lenient_process(version, model);
   process.yaml = model.text_limits;
-  // It is not known here whether Tempo expands variables, so either reading will do.
+  // It is not known here whether Tempo expands variables, so the file is tried both ways.
   for (const bool expands_env : {false, true}) {
     process.expand_env = expands_env;
     const auto file = tempo::read_tenants_of(overrides, process, version.other_versions);
@@ -72,8 +74,9 @@ std::optional<TenantNames> tenant_names_in(std::string_view overrides, const Cho
   return std::nullopt;
 }
 
-// Unlike a row of the report, the list of exceptions has every name.
-PolicyException exception_by(const Limit& limit) {
+// Lists all of the limit's tenants and namespaces, whereas a row of the report has only the first
+// few.
+PolicyException describe_limit_exception(const Limit& limit) {
   return {.kind = "limit",
           .subject = summarize_limit(limit) +
                      (limit.tenants.empty() ? "" : ", for " + joined(limit.tenants)) +
@@ -82,41 +85,45 @@ PolicyException exception_by(const Limit& limit) {
           .until = limit.until ? text_of_day(*limit.until) : ""};
 }
 
-// The limits of `retention` belong to no rule, and hold wherever any rule checks Tempo's files.
+// The limits under `retention` belong to no rule, and apply wherever any rule checks Tempo's files.
 constexpr const TextRule* any_rule = nullptr;
 
 struct ReachTally {
   Reach reach;
   const TextRule* rule = any_rule;
-  const Limit* limit = nullptr;  // null for the rule itself
-  std::optional<MissedTarget> nearest = {};
+  const Limit* limit = nullptr;  // Null if the tally is for the rule itself.
+  std::optional<MissedTarget> closest_miss = {};
 };
 
-// What the rules make of one object that may hold Tempo's files.
+// Records how the rules apply to one object that may hold Tempo's files.
 struct FileHolder {
   std::string_view namespace_name;
   std::string_view name;
   bool is_secret = false;
   bool has_unreadable_tenants = false;
-  bool has_config = false;                                   // that a rule checks
-  std::set<const TextRule*> limiting_defaults = {any_rule};  // of that tempo.yaml
-  std::map<const TextRule*, TenantNames> tenants = {};  // for each rule that selects the object
-  std::map<const TextRule*, MissedTarget> misses = {};  // for the other rules
+  bool has_config = false;  // The object has a tempo.yaml that a rule checks.
+  // The rules whose limits apply to the defaults in that tempo.yaml.
+  std::set<const TextRule*> rules_limiting_defaults = {any_rule};
+  // The tenant names, for each rule that selects the object.
+  std::map<const TextRule*, TenantNames> tenants = {};
+  // Why each of the other rules does not select the object.
+  std::map<const TextRule*, MissedTarget> misses = {};
 };
 
-// A retention also holds for a named tenant without an entry, which inherits the default.
-bool limits_defaults_of(const FileHolder& holder, const ReachTally& tally) {
+// Returns whether the tally's limit applies to the defaults in the object's tempo.yaml. A retention
+// limit for specific tenants does too, because a tenant without an entry inherits the default.
+bool limit_applies_to_defaults(const FileHolder& holder, const ReachTally& tally) {
   if (tally.limit == nullptr || !holder.has_config ||
-      !holder.limiting_defaults.contains(tally.rule))
+      !holder.rules_limiting_defaults.contains(tally.rule))
     return false;
   return tally.rule == any_rule ? !matches_any(tally.limit->except, "*")
                                 : binds_defaults(*tally.limit);
 }
 
-MissedTarget missed_tenants(const FileHolder& holder, const Limit& limit,
-                            const TenantNames& found) {
+MissedTarget make_tenant_miss(const FileHolder& holder, const Limit& limit,
+                              const TenantNames& tenant_names) {
   if (!holder.has_unreadable_tenants)
-    return make_name_miss(TestedCondition::tenant, "tenant", limit.tenants, found);
+    return make_name_miss(TestedCondition::tenant, "tenant", limit.tenants, tenant_names);
   return {TestedCondition::readable_file, "finds no tenant, because the overrides file in " +
                                               std::string(holder.namespace_name) + '/' +
                                               std::string(holder.name) + " is unreadable"};
@@ -124,41 +131,43 @@ MissedTarget missed_tenants(const FileHolder& holder, const Limit& limit,
 
 void count_reach(const FileHolder& holder, ReachTally& tally) {
   const auto selected = holder.tenants.find(tally.rule);
-  const bool limits_defaults = limits_defaults_of(holder, tally);
+  const bool limits_defaults = limit_applies_to_defaults(holder, tally);
   if (const auto miss = holder.misses.find(tally.rule); miss != holder.misses.end())
-    keep_closest_miss(miss->second, tally.nearest);
+    keep_closest_miss(miss->second, tally.closest_miss);
   if (selected == holder.tenants.end() && !limits_defaults) return;
-  static const Limit for_everybody{};
-  const Limit& scope = tally.limit != nullptr ? *tally.limit : for_everybody;
+  static const Limit unrestricted_scope{};
+  const Limit& scope = tally.limit != nullptr ? *tally.limit : unrestricted_scope;
   if (!scope.namespaces.empty() && !matches_any(scope.namespaces, holder.namespace_name))
     return keep_closest_miss(make_name_miss(TestedCondition::namespace_of_limit, "namespace",
                                             scope.namespaces, {std::string(holder.namespace_name)}),
-                             tally.nearest);
+                             tally.closest_miss);
   if (limits_defaults) ++tally.reach.defaults;
   if (selected == holder.tenants.end()) return;
-  const auto tenants = std::ranges::count_if(
+  const auto tenant_count = std::ranges::count_if(
       selected->second, [&](const std::string& name) { return is_under_limit(name, scope); });
-  if (tenants == 0 && !scope.tenants.empty())
-    return keep_closest_miss(missed_tenants(holder, scope, selected->second), tally.nearest);
-  tally.reach.tenants += static_cast<std::size_t>(tenants);
+  if (tenant_count == 0 && !scope.tenants.empty())
+    return keep_closest_miss(make_tenant_miss(holder, scope, selected->second), tally.closest_miss);
+  tally.reach.tenants += static_cast<std::size_t>(tenant_count);
   ++(holder.is_secret ? tally.reach.secrets : tally.reach.config_maps);
 }
 
-// `target` is what the rule is for, such as "Service".
-Reach reach_in(const ReachTally& tally, const std::string& target) {
+// Returns the tally's reach, with an explanation if it applies to nothing. `object_kind` is the
+// kind of object that the rule is for, such as "Service".
+Reach finish_reach(const ReachTally& tally, const std::string& object_kind) {
   Reach reach = tally.reach;
-  // A retention for a tenant without an entry limits the defaults, which may be intended. It counts
-  // as a miss only if an entry has a similar name.
-  const bool has_misspelt_tenant = reach.tenants == 0 && tally.nearest &&
-                                   tally.nearest->condition == TestedCondition::tenant &&
-                                   tally.nearest->similar_name();
+  // A retention limit for a tenant without an entry applies to the defaults, which may be intended.
+  // It counts as a miss only if some entry has a similar name.
+  const bool has_misspelt_tenant = reach.tenants == 0 && tally.closest_miss &&
+                                   tally.closest_miss->condition == TestedCondition::tenant &&
+                                   tally.closest_miss->find_similar_name();
   if (!reach.is_empty() && !has_misspelt_tenant) return reach;
-  if (!tally.nearest)
-    reach.no_match_reason = "no " + target + " of Tempo was found";
-  else if (tally.limit != nullptr && tally.nearest->condition < TestedCondition::namespace_of_limit)
-    reach.no_match_reason = "its rule " + tally.nearest->text();
+  if (!tally.closest_miss)
+    reach.no_match_reason = "no " + object_kind + " of Tempo was found";
+  else if (tally.limit != nullptr &&
+           tally.closest_miss->condition < TestedCondition::namespace_of_limit)
+    reach.no_match_reason = "its rule " + tally.closest_miss->format_message();
   else
-    reach.no_match_reason = "it " + tally.nearest->text();
+    reach.no_match_reason = "it " + tally.closest_miss->format_message();
   return reach;
 }
 
@@ -167,25 +176,26 @@ class ReachCounter {
   ReachCounter(const Policy& policy, std::optional<std::chrono::sys_seconds> now)
       : policy_(policy), now_(now) {
     for (const ServiceRule& rule : model_.services)
-      if (is_own_rule(rule, built_in_model().services))
-        of_services_.emplace_back(&rule, ReachTally{{"services/" + rule.name}});
+      if (is_user_defined_rule(rule, built_in_model().services))
+        service_tallies_.emplace_back(&rule, ReachTally{{"services/" + rule.name}});
     for (const TextRule& rule : model_.texts) {
       const std::string name =
           (rule.format == TextFormat::config ? "configs/" : "tenants/") + rule.name;
-      if (is_own_rule(rule, built_in_model().texts)) of_files_.push_back({{name}, &rule});
-      if (rule.mode != Mode::off) list_limits(name, &rule, rule.limits);
+      if (is_user_defined_rule(rule, built_in_model().texts))
+        file_tallies_.push_back({{name}, &rule});
+      if (rule.mode != Mode::off) add_limit_tallies(name, &rule, rule.limits);
     }
-    list_limits("retention", any_rule, model_.retention);
+    add_limit_tallies("retention", any_rule, model_.retention);
   }
 
   void add(const ScannedObject& scanned) {
-    if (of_services_.empty() && of_files_.empty()) return;
+    if (service_tallies_.empty() && file_tallies_.empty()) return;
     kube::AdmissionRequest request;
     request.object = kube::Object(reader_.read({scanned.json}).value_or(kube::JsonValue()));
     request.namespace_name = request.object.namespace_name();
     if (request.object.json()["kind"].string() == "Service")
       add_service(request, scanned);
-    else if (!of_files_.empty())
+    else if (!file_tallies_.empty())
       add_config_map(request, scanned);
   }
 
@@ -197,24 +207,27 @@ class ReachCounter {
          find_rules_for_planned_object(model_, file.text.format, file.object, file.namespace_name))
       if (const TextRule& rule = model_.texts[index]; rule.wants_secrets || !holder.is_secret)
         add_file(rule, file.text.bytes, kube::Object(), holder);
-    // The limits on tenants hold for the defaults, even if the resource lists no tenant.
+    // Limits on tenants also apply to the defaults, even if the resource lists no tenant.
     for (const std::size_t index :
          find_rules_for_planned_object(model_, TextFormat::overrides, {}, file.namespace_name))
-      holder.limiting_defaults.insert(&model_.texts[index]);
-    for (ReachTally& tally : of_files_) count_reach(holder, tally);
+      holder.rules_limiting_defaults.insert(&model_.texts[index]);
+    for (ReachTally& tally : file_tallies_) count_reach(holder, tally);
   }
 
   [[nodiscard]] std::vector<Reach> rows() const {
     std::vector<Reach> rows;
-    for (const auto& [rule, tally] : of_services_) rows.push_back(reach_in(tally, "Service"));
-    for (const ReachTally& tally : of_files_) rows.push_back(reach_in(tally, "checked file"));
+    for (const auto& [rule, tally] : service_tallies_)
+      rows.push_back(finish_reach(tally, "Service"));
+    for (const ReachTally& tally : file_tallies_)
+      rows.push_back(finish_reach(tally, "checked file"));
     return rows;
   }
 
  private:
-  // A limit on a setting that has moved has a copy for each place, at the same position.
-  void list_limits(const std::string& name, const TextRule* rule,
-                   const std::vector<Limit>& limits) {
+  // Adds a tally for each active limit. A limit on a setting that has moved between Tempo versions
+  // is stored once for each path. Those copies share a position in the policy, and get one tally.
+  void add_limit_tallies(const std::string& name, const TextRule* rule,
+                         const std::vector<Limit>& limits) {
     std::set<Position> seen;
     for (const Limit& limit : limits) {
       if (limit.mode == Mode::off || is_past(limit.until, now_) ||
@@ -223,14 +236,13 @@ class ReachCounter {
       Reach reach{.rule = name, .limit = summarize_limit(limit) + describe_scope_and_expiry(limit)};
       if (!limit.namespaces.empty())
         reach.limit += ", in " + first_few(limit.namespaces, max_listed_names);
-      if (limit.is_exception) reach.exception = exception_by(limit);
-      of_files_.push_back({std::move(reach), rule, &limit});
+      if (limit.is_exception) reach.exception = describe_limit_exception(limit);
+      file_tallies_.push_back({std::move(reach), rule, &limit});
     }
   }
 
-  [[nodiscard]] std::optional<MissedTarget> miss_of(const auto& rule,
-                                                    const kube::AdmissionRequest& request,
-                                                    const ScannedObject& scanned) const {
+  [[nodiscard]] std::optional<MissedTarget> explain_scanned_miss(
+      const auto& rule, const kube::AdmissionRequest& request, const ScannedObject& scanned) const {
     if (auto miss = explain_miss(rule, request)) return miss;
     if (matches_any(model_.exempt.namespaces, request.namespace_name) ||
         namespace_ceiling(policy_, request.namespace_name) == Mode::off)
@@ -241,9 +253,9 @@ class ReachCounter {
   }
 
   void add_service(const kube::AdmissionRequest& request, const ScannedObject& scanned) {
-    for (auto& [rule, tally] : of_services_) {
-      if (const auto miss = miss_of(*rule, request, scanned))
-        keep_closest_miss(*miss, tally.nearest);
+    for (auto& [rule, tally] : service_tallies_) {
+      if (const auto miss = explain_scanned_miss(*rule, request, scanned))
+        keep_closest_miss(*miss, tally.closest_miss);
       else
         ++tally.reach.services;
     }
@@ -255,21 +267,21 @@ class ReachCounter {
       if (rule.mode == Mode::off) continue;
       if (rule.format == TextFormat::overrides && is_one_of("overrides.yaml", rule.keys) &&
           selects(rule.filter, request.object, request))
-        holder.limiting_defaults.insert(&rule);
-      if (auto miss = miss_of(rule, request, scanned))
+        holder.rules_limiting_defaults.insert(&rule);
+      if (auto miss = explain_scanned_miss(rule, request, scanned))
         holder.misses.emplace(&rule, *std::move(miss));
       else
         add_files(rule, request.object, holder);
     }
-    for (ReachTally& tally : of_files_) count_reach(holder, tally);
+    for (ReachTally& tally : file_tallies_) count_reach(holder, tally);
   }
 
   void add_files(const TextRule& rule, const kube::Object& config_map, FileHolder& holder) const {
     Effort effort(model_.text_steps);
-    yaml::Limits allowance = model_.text_limits;
-    allowance.effort = &effort;
+    yaml::Limits yaml_limits = model_.text_limits;
+    yaml_limits.effort = &effort;
     for (const std::string& key : rule.keys)
-      for (const ConfigMapText& file : find_texts(config_map, key, allowance))
+      for (const ConfigMapText& file : find_texts(config_map, key, yaml_limits))
         add_file(rule, file.text(), config_map, holder);
   }
 
@@ -281,7 +293,7 @@ class ReachCounter {
     if (rule.format != TextFormat::overrides) return;
     const ChosenVersion version =
         choose_version({model_.tempo, unknown_setup, Terms()}, rule, config_map);
-    if (auto names = tenant_names_in(text, version, model_))
+    if (auto names = read_tenant_names(text, version, model_))
       tenants.merge(*names);
     else
       holder.has_unreadable_tenants = true;
@@ -292,8 +304,8 @@ class ReachCounter {
   const Model& model_ = policy_.model();
   std::optional<std::chrono::sys_seconds> now_;
   kube::JsonReader reader_;
-  std::vector<std::pair<const ServiceRule*, ReachTally>> of_services_;
-  std::vector<ReachTally> of_files_;
+  std::vector<std::pair<const ServiceRule*, ReachTally>> service_tallies_;
+  std::vector<ReachTally> file_tallies_;
 };
 
 }  // namespace
@@ -312,8 +324,8 @@ std::vector<std::string> explain_unmatched_user_rules(const Policy& policy,
   std::vector<std::string> sentences;
   for (const ServiceRule& rule : policy.model().services)
     if (const auto miss = explain_miss(rule, service);
-        miss && is_own_rule(rule, built_in_model().services))
-      sentences.push_back("rule " + in_quotes(rule.name) + ' ' + miss->text());
+        miss && is_user_defined_rule(rule, built_in_model().services))
+      sentences.push_back("rule " + in_quotes(rule.name) + ' ' + miss->format_message());
   return sentences;
 }
 

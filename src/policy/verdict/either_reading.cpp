@@ -33,7 +33,7 @@ auto identity_across_readings(const Finding& finding) {
 }
 
 // Returns the findings of one reading that the other lacks.
-std::vector<Finding*> only_in(Decision& reading, const Decision& other) {
+std::vector<Finding*> find_exclusive_findings(Decision& reading, const Decision& other) {
   std::set<decltype(identity_across_readings(other.findings.front()))> other_identities;
   for (const auto& finding : other.findings)
     other_identities.insert(identity_across_readings(finding));
@@ -52,9 +52,9 @@ Mode strictest_error_mode(const std::vector<Finding*>& findings) {
   return mode;
 }
 
-// Only the collector sets severities. It makes a warning of any finding that is marked as holding
-// in just one reading.
-void lower_to_warning_of_one_reading(Finding& finding, const FindingCollector& collector) {
+// Marks the finding as applying to only one reading. The collector, which alone sets severities,
+// then makes it a warning.
+void lower_to_conditional_warning(Finding& finding, const FindingCollector& collector) {
   finding.evidence.add(Evidence::one_reading);
   collector.weigh(finding);
 }
@@ -65,9 +65,9 @@ void drop_automatic_fix(Diagnostic& problem) {
   problem.edits.clear();
 }
 
-// Takes the findings that only one reading has, and starts their messages with a `condition` such
-// as "with -config.expand-env: ". The findings become warnings, because Tempo may run the other
-// way.
+// Prefixes the message of each finding with a `condition` such as "with -config.expand-env: ". The
+// findings are those that only one reading has. They become warnings, because Tempo may run the
+// other way.
 void make_conditional(const std::vector<Finding*>& findings, std::string_view condition,
                       Mode other_error_mode, const FindingCollector& collector) {
   for (auto* finding : findings) {
@@ -77,11 +77,12 @@ void make_conditional(const std::vector<Finding*>& findings, std::string_view co
     // An error stays an error if the other reading has its own error, in a mode at least as strict.
     const bool fails_both_ways =
         problem.severity == Severity::error && finding->mode <= other_error_mode;
-    if (!fails_both_ways) lower_to_warning_of_one_reading(*finding, collector);
+    if (!fails_both_ways) lower_to_conditional_warning(*finding, collector);
   }
 }
 
-// Keeps the answers on whether Tempo loads and runs the files only where both readings agree.
+// Merges the results of whether Tempo loads and runs the files. A result is kept only if both
+// readings agree.
 void join_verdicts(Decision& joint, const Decision& other) {
   joint.tempo_accepts = tempo::agreed_answer(joint.tempo_accepts, other.tempo_accepts);
   joint.tempo_runs = tempo::agreed_answer(joint.tempo_runs, other.tempo_runs);
@@ -94,50 +95,54 @@ void join_verdicts(Decision& joint, const Decision& other) {
   }
 }
 
-// Only the expanded reading looks for lost traces, for retentions that a tenant inherits from
-// tempo.yaml, and at the neighbour. These findings hold whether or not Tempo expands variables.
-bool holds_in_both_readings(const Finding& finding) {
+// Returns whether the finding applies whether or not Tempo expands variables. That is true of lost
+// traces, retentions inherited from tempo.yaml, and findings that depend on the neighbour. Only the
+// expanded reading checks for these.
+bool is_independent_of_expansion(const Finding& finding) {
   return is_about_loss(finding.what) || finding.evidence.has(Evidence::inherited) ||
          finding.evidence.has(Evidence::fetched_file);
 }
 
-// Moves the findings that hold in both readings out of the decision, and returns them.
+// Moves the findings that do not depend on variable expansion out of the decision, and returns
+// them.
 Decision take_unconditional_findings(Decision& decision) {
   Decision unconditional;
   for (Finding& finding : std::exchange(decision.findings, {}))
-    (holds_in_both_readings(finding) ? unconditional : decision)
+    (is_independent_of_expansion(finding) ? unconditional : decision)
         .findings.push_back(std::move(finding));
   for (SuppressedFinding& suppressed : std::exchange(decision.suppressed, {}))
-    (holds_in_both_readings(suppressed.finding) ? unconditional : decision)
+    (is_independent_of_expansion(suppressed.finding) ? unconditional : decision)
         .suppressed.push_back(std::move(suppressed));
   decision.suppressed_count -= unconditional.suppressed.size();
   return unconditional;
 }
 
-bool finds_an_error(const Decision& decision) {
+bool contains_an_error(const Decision& decision) {
   return std::ranges::any_of(decision.findings, [](const Finding& finding) {
     return finding.what.severity == Severity::error;
   });
 }
 
-// Findings beyond the cap cannot be compared one by one, and an error may hold in one reading only.
-// So a count stands only if the other reading has the same, or has none while these are warnings.
-void doubt_differing_counts(Decision& reading, const Decision& other) {
-  for (Finding& end : reading.findings) {
-    if (!end.omitted) continue;
-    const auto twin = std::ranges::find_if(other.findings, [&](const Finding& one) {
-      return one.omitted && one.rule == end.rule && one.mode == end.mode;
+// Discards the counts of unlisted findings that may be wrong for the other reading. Findings beyond
+// the cap cannot be compared individually, and an error may occur in only one reading. So a count
+// is kept only if the other reading has the same count, or has none and this one has no errors.
+void discard_differing_counts(Decision& reading, const Decision& other) {
+  for (Finding& summary : reading.findings) {
+    if (!summary.omitted) continue;
+    const auto other_summary = std::ranges::find_if(other.findings, [&](const Finding& candidate) {
+      return candidate.omitted && candidate.rule == summary.rule && candidate.mode == summary.mode;
     });
-    if (twin == other.findings.end() ? end.omitted->errors > 0 : twin->omitted != end.omitted)
-      end = with_omitted(end, {.is_cut = true});
+    if (other_summary == other.findings.end() ? summary.omitted->errors > 0
+                                              : other_summary->omitted != summary.omitted)
+      summary = with_omitted(summary, {.is_cut = true});
   }
 }
 
-Decision joined_readings(Decision literal, Decision expanded, const FindingCollector& collector) {
-  doubt_differing_counts(literal, expanded);
-  doubt_differing_counts(expanded, literal);
-  const auto only_expanded = only_in(expanded, literal);
-  const auto only_literal = only_in(literal, expanded);
+Decision join_readings(Decision literal, Decision expanded, const FindingCollector& collector) {
+  discard_differing_counts(literal, expanded);
+  discard_differing_counts(expanded, literal);
+  const auto only_expanded = find_exclusive_findings(expanded, literal);
+  const auto only_literal = find_exclusive_findings(literal, expanded);
   const Mode expanded_error_mode = strictest_error_mode(only_expanded);
   const Mode literal_error_mode = strictest_error_mode(only_literal);
   make_conditional(only_expanded, "with -config.expand-env: ", literal_error_mode, collector);
@@ -157,8 +162,8 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
     joint.changes = std::move(expanded.changes);
     joint.lacks_changes = expanded.lacks_changes;
   }
-  // Adding up the suppressed findings would count twice what both readings have, so the longer
-  // list stands for both.
+  // Adding up the suppressed findings would count those in both readings twice, so the longer list
+  // is used.
   if (expanded.suppressed_count > joint.suppressed_count) {
     joint.suppressed = std::move(expanded.suppressed);
     joint.suppressed_count = expanded.suppressed_count;
@@ -177,13 +182,13 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
 Decision for_either_reading(Decision literal, Decision expanded, Search search,
                             const FindingCollector& collector) {
   Decision unconditional = take_unconditional_findings(expanded);
-  // The search for findings is cut short when the request has used up its budget of work. The
-  // expanded reading comes second, so it may then lack an error only because it never got that far.
-  // Joining the readings would wrongly make a warning of that error.
-  const bool keeps_literal_errors = search == Search::cut_short && finds_an_error(literal);
+  // The search for findings is cut short when the request has used up its work budget. The expanded
+  // reading runs second, so it may then lack an error only because it never got that far. Joining
+  // the readings would wrongly lower that error to a warning.
+  const bool keeps_literal_errors = search == Search::cut_short && contains_an_error(literal);
   Decision result = keeps_literal_errors
                         ? std::move(literal)
-                        : joined_readings(std::move(literal), std::move(expanded), collector);
+                        : join_readings(std::move(literal), std::move(expanded), collector);
   std::ranges::move(unconditional.findings, std::back_inserter(result.findings));
   std::ranges::move(unconditional.suppressed, std::back_inserter(result.suppressed));
   result.suppressed_count += unconditional.suppressed.size();

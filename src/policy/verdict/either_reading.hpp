@@ -17,7 +17,7 @@ enum class Search : bool { complete, cut_short };
 // inherited retention, which does not depend on the flag.
 //
 // Any other finding gets a prefix such as "with -config.expand-env: ", and loses its automatic fix.
-// It becomes a warning, unless each reading has an error of its own, so that Tempo fails both ways.
+// It becomes a warning, unless each reading has a different error, so that Tempo fails both ways.
 //
 // A search that was cut short cannot show that the expanded file is valid. The errors of the
 // literal reading then stay errors.

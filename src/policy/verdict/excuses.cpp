@@ -19,11 +19,11 @@
 namespace tempo_admission::policy {
 namespace {
 
-// These bound the work for any input. Tempo refuses a longer name.
+// These limits bound the work for any input. Tempo itself refuses a longer tenant name.
 constexpr std::size_t max_excused_violations = 5000;
 constexpr std::size_t max_excused_name_bytes = 256;
 
-void record_for_tenants(Excuse excuse, const Finding& finding, Excused& excused) {
+void record_excuse_per_tenant(Excuse excuse, const Finding& finding, Excused& excused) {
   if (excuse == Excuse::none) return;
   if (excuse == Excuse::ratchet) return record_excuse(ExcusedViolation{.excuse = excuse}, excused);
   const auto record = [&](std::string_view tenant) {
@@ -34,15 +34,15 @@ void record_for_tenants(Excuse excuse, const Finding& finding, Excused& excused)
   std::ranges::for_each(finding.losing_tenants, record);
 }
 
-Excused numbers_of_exempt_user(const Decision& decision) {
+Excused collect_exempt_user_changes(const Decision& decision) {
   Excused excused;
   for (const TenantChange& change : decision.changes) {
-    const auto record = [&](const TenantChange& set) {
-      if (set.sets_number)
+    const auto record = [&](const TenantChange& field_change) {
+      if (field_change.sets_number)
         record_excuse({.excuse = Excuse::exempt_user,
                        .tenant = change.tenant,
-                       .field = set.field,
-                       .value = set.after},
+                       .field = field_change.field,
+                       .value = field_change.after},
                       excused);
     };
     record(change);
@@ -55,8 +55,9 @@ Excused numbers_of_exempt_user(const Decision& decision) {
   return excused;
 }
 
-// Equal entries merge, so the record does not reveal how many tenants it hides.
-void hide_secret_names(const kube::AdmissionRequest& request, Excused& excused) {
+// Removes the tenant names that come from a Secret, and redacts credentials in the others. Entries
+// that become equal are merged, so the record does not reveal the number of hidden tenants.
+void redact_tenant_names(const kube::AdmissionRequest& request, Excused& excused) {
   for (ExcusedViolation violation : std::exchange(excused.violations, {})) {
     if (request.is_core("Secret")) violation.tenant.clear();
     tempo::redact(violation.tenant);
@@ -65,12 +66,13 @@ void hide_secret_names(const kube::AdmissionRequest& request, Excused& excused) 
   }
 }
 
-// The review of an operator resource gets only the listed findings of its files.
+// Returns whether the record may be incomplete, because some findings were only counted. The review
+// of an operator resource, in particular, receives only the listed findings of its files.
 bool may_lack_violations(const kube::AdmissionRequest& request, const Decision& decision) {
-  const bool has_only_lists = !request.kind.group.empty();
-  return (has_only_lists && decision.suppressed_count > decision.suppressed.size()) ||
+  const bool has_only_listed_findings = !request.kind.group.empty();
+  return (has_only_listed_findings && decision.suppressed_count > decision.suppressed.size()) ||
          std::ranges::any_of(decision.findings, [&](const Finding& finding) {
-           return finding.omitted && (has_only_lists || finding.omitted->is_cut);
+           return finding.omitted && (has_only_listed_findings || finding.omitted->is_cut);
          });
 }
 
@@ -105,17 +107,19 @@ void record_excuse(ExcusedViolation violation, Excused& excused) {
 void record_excuse(const Finding& finding, Excused& excused) {
   if (finding.evidence.has(Evidence::patched_if_enforced)) return;
   const bool is_error = finding.what.severity == Severity::error;
-  record_for_tenants(is_error ? excuse_of_mode(finding.mode, finding.evidence) : finding.excuse,
-                     finding, excused);
+  record_excuse_per_tenant(
+      is_error ? excuse_of_mode(finding.mode, finding.evidence) : finding.excuse, finding, excused);
 }
 
 void record_excuse(const SuppressedFinding& suppressed, Excused& excused) {
   const Finding& finding = suppressed.finding;
-  const Excuse by_policy = is_about_loss(finding.what) ? Excuse::confirmation : Excuse::suppression;
+  const Excuse suppression_excuse =
+      is_about_loss(finding.what) ? Excuse::confirmation : Excuse::suppression;
   const bool is_new_violation =
       finding.what.severity == Severity::error ||
       (finding.excuse != Excuse::none && finding.excuse != Excuse::ratchet);
-  record_for_tenants(is_new_violation ? by_policy : finding.excuse, finding, excused);
+  record_excuse_per_tenant(is_new_violation ? suppression_excuse : finding.excuse, finding,
+                           excused);
 }
 
 void append_excuses(Excused part, Excused& excused) {
@@ -125,8 +129,9 @@ void append_excuses(Excused part, Excused& excused) {
 }
 
 Excused excuses_of(const Question& question, const Decision& decision) {
-  if (decision.is_of_exempt_user) return numbers_of_exempt_user(decision);
-  // No Tempo reads a copy, and a later webhook may still repair a Service.
+  if (decision.is_of_exempt_user) return collect_exempt_user_changes(decision);
+  // Nothing is recorded for a preflight copy, which Tempo never reads, or for a Service in the
+  // mutating phase, which a later webhook may still repair.
   const bool is_before_patch =
       question.phase == kube::Phase::mutate && question.request.is_core("Service");
   if (!decision.allowed || decision.is_of_copy || is_before_patch) return {};
@@ -135,7 +140,7 @@ Excused excuses_of(const Question& question, const Decision& decision) {
   for (const SuppressedFinding& suppressed : decision.suppressed)
     record_excuse(suppressed, excused);
   excused.is_cut |= may_lack_violations(question.request, decision);
-  hide_secret_names(question.request, excused);
+  redact_tenant_names(question.request, excused);
   return excused;
 }
 

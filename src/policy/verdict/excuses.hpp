@@ -8,18 +8,20 @@
 
 namespace tempo_admission::policy {
 
-// Returns why an error in this mode passes, or `none` if it does not.
+// Returns the reason why an error in this mode does not refuse the write, or `none` if it does.
 [[nodiscard]] Excuse excuse_of_mode(Mode mode, EvidenceSet evidence);
 
-// Each of these records a violation, or only counts it if it is old. The findings must have been
-// weighed. One that refuses the write, or that is no violation, leaves no record.
+// Each overload records a violation, or only counts it if it is old. A finding must already have
+// passed through FindingCollector::weigh(). Nothing is recorded for a finding that refuses the
+// write or is not a violation.
 void record_excuse(ExcusedViolation violation, Excused& excused);
 void record_excuse(const Finding& finding, Excused& excused);
 void record_excuse(const SuppressedFinding& suppressed, Excused& excused);
 
 void append_excuses(Excused part, Excused& excused);
 
-// Returns the whole record of a concluded decision. It is empty if the write is refused.
+// Returns all excused violations of a finished decision. The result is empty if the write is
+// refused.
 [[nodiscard]] Excused excuses_of(const Question& question, const Decision& decision);
 
 }  // namespace tempo_admission::policy

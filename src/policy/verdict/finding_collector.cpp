@@ -19,13 +19,13 @@
 namespace tempo_admission::policy {
 namespace {
 
-// An outcome is what one piece of evidence does to a finding.
+// The effect that one piece of evidence has on a finding.
 enum class Outcome : std::uint8_t {
   unchanged,
   may_raise,  // The finding becomes an error if the policy refuses losses of traces.
   may_lower,  // The finding becomes a warning, unless the policy refuses even uncertain losses.
   warns,      // The finding becomes a warning.
-  old,        // The finding is excused: it becomes a warning about a fault "already present".
+  old,        // The finding becomes a warning that the problem was "already present".
   old_if_error,
   old_if_warning,
   dropped,    // The finding is not reported.
@@ -33,9 +33,9 @@ enum class Outcome : std::uint8_t {
 };
 
 // A row has the outcomes of one kind of evidence in four situations. A policy is "strict" if it
-// sets strictUpdates: a write is then judged by the state that it leaves, even if the next write
-// may repair that state. A dry run is often treated more mildly than a real write, because the
-// other objects of the same change have not been stored.
+// sets strictUpdates: the state after each write must then be valid, even if the next write may
+// repair it. A dry run is often treated more mildly than a real write, because the other objects of
+// the same change have not been stored.
 struct EvidenceRow {
   Evidence evidence;
   Outcome lenient, lenient_dry_run, strict, strict_dry_run;
@@ -62,9 +62,9 @@ constexpr auto evidence_table = [] {
       // A loss of traces shows only with the "neighbour": the ConfigMap with Tempo's other file.
       // The neighbour may change next, so by default only a strict policy's real write is refused.
       {Evidence::neighbour,         may_lower,   may_lower,   unchanged,   warns},
-      // The write may lose traces, and the neighbour that would tell was not read.
+      // The write may lose traces, and the neighbour that could show this was not read.
       {Evidence::unread_neighbour,  unchanged,   unchanged,   may_raise,   unchanged},
-      // The write may lose traces, and the webhook cannot tell, as with a new storage endpoint.
+      // The write may lose traces in a way that cannot be verified, such as a new storage endpoint.
       {Evidence::certain_if_strict, unchanged,   unchanged,   may_raise,   may_raise},
       // An object that the webhook has not seen may make the write harmless.
       {Evidence::incomplete,        warns,       warns,       unchanged,   unchanged},
@@ -73,17 +73,17 @@ constexpr auto evidence_table = [] {
       // The finding is only a notice that no rule checks a file in a Secret.
       {Evidence::unchecked_secret,  dropped,     dropped,     warns,       warns},
 
-      // The stored object has the same fault, and the rule tolerates old faults.
+      // The stored object has the same problem, and the rule tolerates old problems.
       in_all_situations(Evidence::old, old),
-      // The write does not worsen a fault, such as a nearly full ConfigMap. An error is excused.
+      // The problem, such as a nearly full ConfigMap, gets no worse. An error counts as old.
       in_all_situations(Evidence::no_worse, old_if_error),
-      // The write edits a tenant and leaves its fault in place. Only a warning is excused.
+      // The write edits a tenant without fixing its problem. Only a warning counts as old.
       in_all_situations(Evidence::kept_by_edit, old_if_warning),
-      // The write only improves the faulty tenant. What remains is worth a warning.
+      // The write only improves the affected tenant, so the remaining problem is a warning.
       in_all_situations(Evidence::improved, warns),
-      // The stored Service has the same fault in its annotations.
+      // The stored Service has the same problem in its annotations.
       in_all_situations(Evidence::old_annotation, warns),
-      // The stored workload has the same fault, so a refusal would only block the way out.
+      // The stored workload has the same problem, so a refusal would only block the repair.
       in_all_situations(Evidence::protects_no_pod, warns),
       // The write only takes back the last change, as a rollback does.
       in_all_situations(Evidence::undo, warns),
@@ -95,7 +95,7 @@ constexpr auto evidence_table = [] {
       in_all_situations(Evidence::unlabelled, unenforced),
 
       // These kinds have no effect here. They mark findings for the code that later merges the
-      // findings and words the answer.
+      // findings and formats the answer.
       in_all_situations(Evidence::retention_limit, unchanged),
       in_all_situations(Evidence::inherited, unchanged),
       in_all_situations(Evidence::just_corrected, unchanged),
@@ -106,7 +106,7 @@ constexpr auto evidence_table = [] {
   // clang-format on
 }();
 
-// This set has the table's outcomes for all the evidence of one finding.
+// The set of outcomes that `evidence_table` gives for all the evidence of one finding.
 class Outcomes {
  public:
   Outcomes(EvidenceSet evidence, const Model& model, Write write) {
@@ -131,8 +131,8 @@ class Outcomes {
 // can lower a problem that stops Tempo.
 Severity severity_in_policy(const Model& model, const auto& problem, Severity default_severity) {
   if (problem.stops_tempo()) return Severity::error;
-  const auto chosen = model.severities.find(problem.code);
-  return chosen == model.severities.end() ? default_severity : chosen->second;
+  const auto configured = model.severities.find(problem.code);
+  return configured == model.severities.end() ? default_severity : configured->second;
 }
 
 // Returns whether the policy makes the problem an error, without regard to any evidence.
@@ -146,7 +146,7 @@ bool counts_as_old(const Outcomes& outcomes, Severity severity) {
                                                   : Outcome::old_if_warning);
 }
 
-void make_old_warning(const Model& model, Finding& finding) {
+void lower_to_old_warning(const Model& model, Finding& finding) {
   Diagnostic& problem = finding.what;
   finding.evidence.add(Evidence::old);
   problem.is_old = true;
@@ -155,8 +155,9 @@ void make_old_warning(const Model& model, Finding& finding) {
   problem.severity = Severity::warning;
 }
 
-// A violation is what the catalog, the policy or the evidence makes an error, or a default beyond a
-// limit. Advice is one only if it is about a demand of the policy.
+// Returns whether the finding is a violation, which needs an excuse if the write passes. That is a
+// finding that the catalog, the policy or the evidence (`is_raised`) makes an error, or a default
+// that exceeds a limit. Advice counts only if it is about a requirement of the policy.
 bool is_violation(const Model& model, const Finding& finding, bool is_raised) {
   const Diagnostic& problem = finding.what;
   if (finding.evidence.has(Evidence::advice) && !problem.from_policy) return false;
@@ -164,8 +165,8 @@ bool is_violation(const Model& model, const Finding& finding, bool is_raised) {
          problem.code == code::configmap_defaults_above_limit.code;
 }
 
-// Returns why a violation is a warning. Evidence that lowers a finding and is not named here
-// counts as a doubt, so a new row of the table cannot leave a violation without an excuse.
+// Returns why a violation is only a warning. Any lowering evidence that is not listed here gives
+// `uncertain` or `dry_run`, so a new row of the table cannot leave a violation without an excuse.
 Excuse excuse_for_warning(EvidenceSet evidence, Enforcement enforcement, const Model& model) {
   if (evidence.has(Evidence::old) || evidence.has(Evidence::old_annotation)) return Excuse::ratchet;
   if (evidence.has(Evidence::undo)) return Excuse::undo;
@@ -173,9 +174,9 @@ Excuse excuse_for_warning(EvidenceSet evidence, Enforcement enforcement, const M
   if (enforcement != Enforcement::warn) return Excuse::severity;
   if (evidence.has(Evidence::protects_no_pod)) return Excuse::failing_pods;
   if (evidence.has(Evidence::advice)) return Excuse::never_refused;
-  const FindingCollector of_real_write(model, /*now=*/std::nullopt);
-  return of_real_write.enforcement_of(evidence) == Enforcement::warn ? Excuse::uncertain
-                                                                     : Excuse::dry_run;
+  const FindingCollector real_write_collector(model, /*now=*/std::nullopt);
+  return real_write_collector.enforcement_of(evidence) == Enforcement::warn ? Excuse::uncertain
+                                                                            : Excuse::dry_run;
 }
 
 // Returns "ingestion.rate_limit_bytes" for the path "shop.ingestion.rate_limit_bytes".
@@ -195,11 +196,10 @@ FindingCollector FindingCollector::for_rollout(Mode mode) const {
   return collector;
 }
 
-// Chooses between the mode of the finding's rule and the mode for rollouts.
 Mode FindingCollector::mode_in_rollout(const Finding& finding) const {
   const Mode rule_mode = finding.mode;
   if (!rollout_mode_) return rule_mode;
-  // The new pods would not run, however mild the rule for the faulty file is.
+  // The new pods would not run, so a lenient mode of the rule for the file does not apply.
   if (finding.what.counts_as_stopping()) return *rollout_mode_;
   // A loss of traces keeps its rule's mode, and so can be refused even if rollouts only warn.
   if (is_about_loss(finding.what) && *rollout_mode_ >= Mode::warn) return rule_mode;
@@ -252,12 +252,12 @@ Severity FindingCollector::severity_of(const Diagnostic& problem, EvidenceSet ev
   return severity_in_policy(model_, problem, default_severity);
 }
 
-// If a file has very many faults, the later ones are "unlisted": they have no message or evidence.
+// If a file has very many problems, the later ones are "unlisted", without a message or evidence.
 Severity FindingCollector::severity_of(const tempo::UnlistedFinding& problem) const {
   return severity_in_policy(model_, problem, problem.severity);
 }
 
-// Gives the finding its final severity and mode, marks an old fault, and notes the excuse.
+// Sets the finding's final severity and mode, marks an old problem, and records the excuse.
 void FindingCollector::weigh(Finding& finding) const {
   Diagnostic& problem = finding.what;
   const Outcomes outcomes(finding.evidence, model_, write_);
@@ -270,10 +270,10 @@ void FindingCollector::weigh(Finding& finding) const {
   const bool needs_excuse = is_violation(
       model_, finding, outcomes.has(Outcome::may_raise) && is_error(code::change_loses_traces));
   if (counts_as_old(outcomes, severity))
-    make_old_warning(model_, finding);
+    lower_to_old_warning(model_, finding);
   else
     problem.severity = severity;
-  // The severity is right by now. This call also clears the flags that say that Tempo would stop.
+  // The severity is already final. This call is needed to clear the flags for "Tempo would stop".
   if (outcomes.has(Outcome::warns)) lower_to_warning(problem);
   if (problem.severity == Severity::warning && (needs_excuse || finding.excuse != Excuse::none))
     finding.excuse = excuse_for_warning(finding.evidence, enforcement_of(finding.evidence), model_);
@@ -285,10 +285,11 @@ const Suppression* FindingCollector::find_matching_suppression(const Diagnostic&
                                                                std::string_view namespace_name,
                                                                const Handling& handling) const {
   if (model_.suppressions.empty() || problem.stops_tempo()) return nullptr;
-  // A loss of traces needs a suppression that confirms this very loss. The rule has already looked
-  // for such a confirmation.
+  // A loss of traces needs a suppression that confirms exactly this loss. The rule has already
+  // searched for such a confirmation.
   if (is_about_loss(problem)) return handling.confirmation;
-  // A suppression can be limited to a tenant, a field or a namespace. The rule may name the field.
+  // A suppression can be limited to a tenant, a field or a namespace. The rule may override the
+  // field's path.
   const Concern concern{
       .tenant = problem.tenant_name,
       .path = handling.path.empty() ? path_without_tenant(problem) : handling.path,
@@ -314,9 +315,8 @@ bool FindingCollector::is_error_for(const FindingInfo& info, std::string_view te
          find_suppression(model_.suppressions, info.code, concern, now_) == nullptr;
 }
 
-// A tenant named `defaults` is probably a mistake, and gets a finding that says so. Returns whether
-// the problem is a warning about that tenant's spans, which merely follows from the mistake. If the
-// policy suppresses the finding about the name, the tenant is real and its warnings are needed.
+// If the policy suppresses the finding about the name `defaults`, the tenant is real, and its
+// warnings are needed.
 bool FindingCollector::follows_from_name(const Diagnostic& problem) const {
   if (problem.tenant_name != "defaults" || is_error_in_policy(model_, problem)) return false;
   const bool concerns_spans = problem.code == code::overrides_no_rate_limit.code ||

@@ -42,7 +42,7 @@ class CoarseSelection {
       add_label(*selection.name_requirement);
       for (const auto& tempo_chart : selection.tempo_charts) add_chart(tempo_chart.chart);
     } else if (!selection.chart.empty()) {
-      // The rule is only for the objects of one Helm chart, which the policy names.
+      // The rule is only for the objects of one Helm chart, which the policy specifies.
       add_chart(selection.chart);
     } else if (required_label != selection.labels.end()) {
       add_label(*required_label);
@@ -55,15 +55,15 @@ class CoarseSelection {
     }
   }
 
-  // Returns expressions in parentheses, of which a selected object meets at least one.
+  // Returns parenthesized CEL expressions. Every selected object satisfies at least one of them.
   [[nodiscard]] std::vector<std::string> alternatives(std::string_view resource) const {
     if (is_everything_) return {"(true)"};
-    const auto listed = [](const GlobSet& globs) { return Globs(globs.begin(), globs.end()); };
+    const auto to_globs = [](const GlobSet& globs) { return Globs(globs.begin(), globs.end()); };
     std::vector<std::string> expressions;
     const auto append = [&](const std::string& test) { expressions.push_back('(' + test + ')'); };
-    for (const auto& [key, globs] : labels_) append(label_test(key, listed(globs)));
-    if (!names_.empty()) append(name_condition(resource, listed(names_)).expression);
-    if (!namespaces_.empty()) append(namespace_condition(listed(namespaces_)).expression);
+    for (const auto& [key, globs] : labels_) append(label_test(key, to_globs(globs)));
+    if (!names_.empty()) append(name_condition(resource, to_globs(names_)).expression);
+    if (!namespaces_.empty()) append(namespace_condition(to_globs(namespaces_)).expression);
     return expressions;
   }
 
@@ -87,7 +87,7 @@ class CoarseSelection {
 
 // Splits at each || outside parentheses. No string in our expressions has an unbalanced
 // parenthesis.
-std::vector<std::string_view> alternatives_in(std::string_view expression) {
+std::vector<std::string_view> split_alternatives(std::string_view expression) {
   std::vector<std::string_view> alternatives;
   std::size_t start = 0;
   int depth = 0;
@@ -110,8 +110,8 @@ std::string_view resource_selected_by(const RuleNeeds& rule) {
 
 }  // namespace
 
-// Returns "(a) || (b)" for Services. Rules for ConfigMaps name the data keys of their files, and
-// get "((a) || (b)) && <has one of the keys>". All rules must be about the same resource.
+// Returns "(a) || (b)" for Services. Rules for ConfigMaps also list the data keys of their files,
+// and get "((a) || (b)) && <has one of the keys>". All rules must be about the same resource.
 MatchCondition merged_condition(const std::vector<RuleNeeds>& rules) {
   CoarseSelection selected;
   DataKeys keys;
@@ -132,7 +132,7 @@ MatchCondition merged_condition(const std::vector<RuleNeeds>& rules) {
 // annotations only from the mutating webhook. ConfigMaps need no such test, because a validating
 // webhook checks them as well.
 bool merged_condition_sends(std::string_view registered_expression, const RuleNeeds& rule) {
-  const std::vector<std::string_view> registered = alternatives_in(registered_expression);
+  const std::vector<std::string_view> registered = split_alternatives(registered_expression);
   // An alternative includes the needed test if it is the same test, with the same or more globs.
   const auto is_registered = [&](const std::string& needed) {
     return std::ranges::any_of(registered, [&](std::string_view alternative) {
@@ -147,8 +147,8 @@ bool merged_condition_sends(std::string_view registered_expression, const RuleNe
     return true;
 
   // The cluster may still have a condition from an earlier version of this program. That version
-  // translated each validating webhook into one alternative. The rule may have had a validating
-  // webhook of its own, or have shared a wider webhook with other rules.
+  // translated each validating webhook into one alternative. The rule may have had a separate
+  // validating webhook, or have shared a wider webhook with other rules.
   const Webhook& own_webhook = rule.exact;
   const Webhook& shared_webhook = rule.sent_by;
   return is_registered(as_expression(own_webhook)) || is_registered(as_expression(shared_webhook));

@@ -1,6 +1,6 @@
-// Each rule of the policy has a filter, which says what objects the rule applies to. This file
-// builds a webhook that makes the API server send those objects and little else. It takes two
-// steps: narrowed() copies what the API server can test from the filter into a Selection, and
+// Each rule of the policy has a filter, which selects the objects that the rule applies to. This
+// file builds a webhook that makes the API server send those objects and little else. It takes two
+// steps: narrowed() copies the conditions that the API server can test into a Selection, and
 // webhook_for() turns the Selection into selectors and match conditions.
 #include "policy/webhooks/selection.hpp"
 
@@ -32,19 +32,19 @@ bool is_plain_namespace(const std::string& glob) {
   return glob.size() <= 63 && has_dns_label_form(glob);
 }
 
-std::vector<std::string> sorted_set(const std::vector<std::string>& values) {
+std::vector<std::string> sorted_without_duplicates(const std::vector<std::string>& values) {
   const std::set<std::string> distinct(values.begin(), values.end());
   return {distinct.begin(), distinct.end()};
 }
 
 // Returns an empty list, which restricts nothing, if one of the globs is "*".
-Globs unless_all(const Globs& globs) {
+Globs empty_if_match_all(const Globs& globs) {
   return is_one_of("*", globs) ? Globs() : globs;
 }
 
 // Returns the filter's label requirements, plus a NotIn for the label values that make the rule
 // skip an object. A selector cannot express globs, so only literal values are excluded here.
-std::vector<SelectorRequirement> labels_of(const ObjectFilter& filter) {
+std::vector<SelectorRequirement> build_label_requirements(const ObjectFilter& filter) {
   std::vector<SelectorRequirement> requirements = filter.selector.requirements;
   for (const auto& [key, globs] : filter.skip_when_label) {
     SelectorRequirement not_skipped{.key = key, .op = SelectorOperator::not_in, .values = {}};
@@ -57,13 +57,13 @@ std::vector<SelectorRequirement> labels_of(const ObjectFilter& filter) {
 
 // Restricts the webhook to these namespaces: by a selector if all are literal names, and by a match
 // condition otherwise. `model` is the loaded policy, which can exempt namespaces from all rules.
-void ask_for_namespaces(const Model& model, const Globs& namespace_globs, Webhook& webhook) {
+void restrict_to_namespaces(const Model& model, const Globs& namespace_globs, Webhook& webhook) {
   if (namespace_globs.empty()) return;
   if (!are_plain_namespaces(namespace_globs)) {
     webhook.conditions.push_back(namespace_condition(namespace_globs));
     return;
   }
-  std::vector<std::string> names = sorted_set(namespace_globs);
+  std::vector<std::string> names = sorted_without_duplicates(namespace_globs);
   std::erase_if(names, [&](const auto& name) { return is_one_of(name, model.exempt.namespaces); });
   // If all the namespaces are exempt, the webhook has nothing to send.
   if (names.empty()) webhook.operations.reset();
@@ -73,19 +73,19 @@ void ask_for_namespaces(const Model& model, const Globs& namespace_globs, Webhoo
 
 }  // namespace
 
-// Returns a text such as "team In a,b".
+// Returns, for example, "team In a,b".
 std::string requirement_text(const SelectorRequirement& requirement) {
   return requirement.key + ' ' + std::string(operator_name(requirement.op)) + ' ' +
          joined(requirement.values, ",");
 }
 
-// Sorts the requirements and their values, and removes repeats, so that equal selectors are written
-// alike. This program's Helm chart must build the same webhooks, and also sorts by the text.
+// Sorts the requirements and their values, and removes duplicates, so that equal selectors are
+// written alike. This program's Helm chart must build the same webhooks, and sorts in the same way.
 std::vector<SelectorRequirement> sorted_requirements(
     std::vector<SelectorRequirement> requirements) {
   std::map<std::string, SelectorRequirement> by_text;
   for (SelectorRequirement& requirement : requirements) {
-    requirement.values = sorted_set(requirement.values);
+    requirement.values = sorted_without_duplicates(requirement.values);
     by_text.emplace(requirement_text(requirement), requirement);
   }
   requirements.clear();
@@ -93,15 +93,15 @@ std::vector<SelectorRequirement> sorted_requirements(
   return requirements;
 }
 
-// Returns the selection with the filter's labels, namespaces, names and charts filled in.
 Selection narrowed(Selection selection, const ObjectFilter& filter) {
-  selection.labels = sorted_requirements(labels_of(filter));
-  selection.namespaces = unless_all(filter.namespaces);
-  selection.names = unless_all(filter.names);
-  // A rule can be restricted to some versions of one Helm chart. A webhook tests only the name.
+  selection.labels = sorted_requirements(build_label_requirements(filter));
+  selection.namespaces = empty_if_match_all(filter.namespaces);
+  selection.names = empty_if_match_all(filter.names);
+  // A rule can be restricted to some versions of a chart, but a webhook tests only the chart's
+  // name.
   if (filter.chart) selection.chart = filter.chart->chart;
 
-  // A rule for Tempo's objects asks for the "name label", app.kubernetes.io/name=tempo. An object
+  // A rule for Tempo's objects requires the "name label", app.kubernetes.io/name=tempo. An object
   // from one of Tempo's own charts is selected even without that label. Such objects need a second
   // webhook, so the selection remembers the label's requirement and Tempo's charts.
   if (filter.asks_for_tempo) {
@@ -119,7 +119,7 @@ bool are_plain_namespaces(const Globs& globs) {
 
 // Returns a selector for all namespaces except those that the policy exempts by their literal name.
 kube::LabelSelector judged_namespaces(const Model& model) {
-  std::vector<std::string> exempt = sorted_set(model.exempt.namespaces);
+  std::vector<std::string> exempt = sorted_without_duplicates(model.exempt.namespaces);
   std::erase_if(exempt, std::not_fn(is_plain_namespace));
   if (exempt.empty()) return {};
   return {.requirements = {{.key = namespace_name_label,
@@ -127,7 +127,6 @@ kube::LabelSelector judged_namespaces(const Model& model) {
                             .values = std::move(exempt)}}};
 }
 
-// Returns the webhook that sends the selected objects.
 Webhook webhook_for(const Model& model, const Selection& selection) {
   // The form has the constants for this kind of rule: the resource, such as "configmaps", and a
   // name for the match condition on data keys.
@@ -141,7 +140,7 @@ Webhook webhook_for(const Model& model, const Selection& selection) {
                   .may_fail_closed = selection.may_fail_closed};
   if (!selection.names.empty())
     webhook.conditions.push_back(name_condition(webhook.resource, selection.names));
-  ask_for_namespaces(model, selection.namespaces, webhook);
+  restrict_to_namespaces(model, selection.namespaces, webhook);
   if (!selection.chart.empty()) webhook.conditions.push_back(own_chart_condition(selection.chart));
   // A rule for files needs only the objects that have one of its data keys, such as tempo.yaml.
   if (auto expression = key_condition(selection.keys))
@@ -170,7 +169,6 @@ Webhook by_chart(Webhook webhook, const SelectorRequirement& name_requirement,
   return without_the_name_label(std::move(webhook), name_requirement);
 }
 
-// Turns "config.tempo-admission.io" into "config-by-chart.tempo-admission.io".
 std::string by_chart_name(std::string name) {
   return name.insert(name.rfind(".tempo-admission.io"), "-by-chart");
 }

@@ -23,34 +23,33 @@ using Operations = std::bitset<kube::operation_count>;
 
 // Selects objects of one resource. An empty list or string restricts nothing.
 struct Selection {
-  std::string webhook;  // The webhook of this name sends the objects.
-  // The form has what all webhooks for this kind of rule have in common, such as the resource
-  // "configmaps". It is never null once the selection is built.
+  std::string webhook;  // The name of the webhook that sends the objects.
+  // The settings that all webhooks for this kind of rule share, such as the resource "configmaps".
+  // Never null once the selection is built.
   const WebhookForm* form = nullptr;
   Operations operations;
-  std::vector<kube::SelectorRequirement> labels = {};  // They are sorted, without repeats.
+  std::vector<kube::SelectorRequirement> labels = {};  // Sorted, without duplicates.
   Globs namespaces = {};
   Globs names = {};
-  std::string chart = {};  // An object's label helm.sh/chart must name this chart.
+  std::string chart = {};  // An object's label helm.sh/chart must refer to this chart.
   DataKeys keys = {};      // A ConfigMap or Secret must have one of these keys, such as tempo.yaml.
   // If this is true, the webhook gets `failurePolicy: Fail` when the user asks for --fail-closed.
   bool may_fail_closed = false;
 
-  // A rule for Tempo's objects recognises them in two ways. The first is the "name label",
-  // app.kubernetes.io/name=tempo. This is a copy of the requirement in `labels` that asks for it.
+  // If the rule is for Tempo's objects, this is a copy of the requirement in `labels` for the "name
+  // label", app.kubernetes.io/name=tempo.
   std::optional<kube::SelectorRequirement> name_requirement = {};
-  // The second way is by chart: an object from one of these charts does not need the name label.
+  // An object from one of these charts counts as Tempo's even without the name label.
   std::vector<kube::ChartRange> tempo_charts = {};
 };
 
-// A filter is the part of a rule that says which objects the rule applies to. Returns the selection
-// with the filter's labels, namespaces, names and charts filled in.
+// Returns `selection` with the labels, namespaces, names and charts of a rule's filter filled in.
 [[nodiscard]] Selection narrowed(Selection selection, const ObjectFilter& filter);
 
 // Returns "KEY OPERATOR VALUE,VALUE". This program's own Helm chart builds the same webhooks, and
 // its templates write a requirement in the same way.
 [[nodiscard]] std::string requirement_text(const kube::SelectorRequirement& requirement);
-// Sorts by requirement_text(), and removes repeats.
+// Sorts the requirements by requirement_text(), and removes duplicates.
 [[nodiscard]] std::vector<kube::SelectorRequirement> sorted_requirements(
     std::vector<kube::SelectorRequirement> requirements);
 
@@ -61,7 +60,7 @@ struct Selection {
 [[nodiscard]] kube::LabelSelector judged_namespaces(const Model& model);
 
 // Returns the webhook that sends the selected objects. It has no operations if it would send
-// nothing, as when all selected namespaces are exempt.
+// nothing, for example because all selected namespaces are exempt.
 [[nodiscard]] Webhook webhook_for(const Model& model, const Selection& selection);
 
 // Returns the same webhook for the objects that lack the name label. The webhook's object selector
@@ -70,7 +69,7 @@ struct Selection {
                                              const kube::SelectorRequirement& name_requirement);
 
 // Returns a second webhook, for the objects that lack the name label but come from one of Tempo's
-// `charts`. One webhook cannot serve both ways, because a selector has no "or".
+// `charts`. One webhook cannot select both kinds of object, because a selector has no "or".
 [[nodiscard]] Webhook by_chart(Webhook webhook, const kube::SelectorRequirement& name_requirement,
                                const std::vector<kube::ChartRange>& charts);
 // Returns the name that by_chart() gives to the second webhook: "config.tempo-admission.io" becomes

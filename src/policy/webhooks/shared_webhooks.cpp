@@ -26,8 +26,8 @@ struct VaryingList {
   std::string group_key;
 };
 
-// Returns a text by which selections are compared. `form->name` identifies the kind of rule.
-std::string selection_text(const Selection& selection) {
+// Returns a string by which selections are compared. `form->name` identifies the kind of rule.
+std::string serialize_selection(const Selection& selection) {
   std::set<std::string> labels;
   for (const auto& requirement : selection.labels) labels.insert(requirement_text(requirement));
   return joined(
@@ -40,13 +40,13 @@ std::string selection_text(const Selection& selection) {
 
 // Returns the lists in which this selection may differ from others in its group, with the preferred
 // list first. The results point into the selection.
-std::vector<VaryingList> varying_lists(Selection& selection) {
+std::vector<VaryingList> find_varying_lists(Selection& selection) {
   std::vector<VaryingList> lists;
   const auto add = [&](std::vector<std::string>& items, const std::string& kind) {
     if (items.empty()) return;
     // The key describes everything but this list, so the list is emptied while the key is made.
     auto saved_items = std::exchange(items, {});
-    lists.push_back({.items = &items, .group_key = kind + '\n' + selection_text(selection)});
+    lists.push_back({.items = &items, .group_key = kind + '\n' + serialize_selection(selection)});
     items = std::move(saved_items);
   };
   // Namespaces with globs are grouped apart. A single "team-*" would force the whole group from a
@@ -63,21 +63,21 @@ std::vector<VaryingList> varying_lists(Selection& selection) {
 // A group gathers the selections that share a webhook.
 struct Group {
   Selection* first;  // The first member is later widened to select for the whole group.
-  std::vector<std::string>* list_of_first;  // This is the varying list inside `first`.
-  std::set<std::string> items = {};         // This is the union of the members' varying lists.
-  std::vector<std::string> webhooks = {};   // These are the names of the members' own webhooks.
+  std::vector<std::string>* list_of_first;  // The varying list inside `first`.
+  std::set<std::string> items = {};         // The union of the members' varying lists.
+  std::vector<std::string> webhooks = {};   // The names of the members' own webhooks.
 };
 
 // Groups the selections. A selection has one group key for each of its lists, and takes the first
 // key that occurs at least `min_sharing_rules` times. Without such a key, it joins no group.
-std::vector<Group> groups_of(std::vector<Selection>& selections) {
+std::vector<Group> group_selections(std::vector<Selection>& selections) {
   std::map<std::string, std::size_t> count_by_key;
   for (Selection& selection : selections)
-    for (const VaryingList& list : varying_lists(selection)) ++count_by_key[list.group_key];
+    for (const VaryingList& list : find_varying_lists(selection)) ++count_by_key[list.group_key];
   std::vector<Group> groups;
   std::map<std::string, std::size_t> index_by_key;
   for (Selection& selection : selections) {
-    const std::vector<VaryingList> lists = varying_lists(selection);
+    const std::vector<VaryingList> lists = find_varying_lists(selection);
     const auto list = std::ranges::find_if(lists, [&](const VaryingList& candidate) {
       return count_by_key[candidate.group_key] >= min_sharing_rules;
     });
@@ -97,14 +97,14 @@ std::map<std::string, Selection> shared_selections(std::vector<Selection> select
   std::ranges::sort(selections, {}, &Selection::webhook);
   std::map<std::string, Selection> shared;
   std::size_t number = 0;
-  for (const Group& group : groups_of(selections)) {
+  for (const Group& group : group_selections(selections)) {
     group.list_of_first->assign(group.items.begin(), group.items.end());
-    Selection& united = *group.first;
-    // The name has only a number, so that it stays when a rule joins or leaves. A renamed webhook
-    // would lose the CA bundle that the cluster has stored for it.
-    united.webhook = "rules-" + std::to_string(++number) + ".shared.tempo-admission.io";
-    united.labels = sorted_requirements(std::move(united.labels));
-    for (const std::string& webhook : group.webhooks) shared.emplace(webhook, united);
+    Selection& merged = *group.first;
+    // The name contains only a number, so that it does not change when a rule joins or leaves. A
+    // renamed webhook would lose the CA bundle that the cluster has stored for it.
+    merged.webhook = "rules-" + std::to_string(++number) + ".shared.tempo-admission.io";
+    merged.labels = sorted_requirements(std::move(merged.labels));
+    for (const std::string& webhook : group.webhooks) shared.emplace(webhook, merged);
   }
   return shared;
 }

@@ -15,10 +15,9 @@ namespace tempo_admission::policy {
 // refusal shows the webhook's name to the user.
 inline constexpr std::size_t min_sharing_rules = 5;
 
-// A Selection describes the objects that one rule applies to, and names the rule's own webhook.
-// Selections are similar if they differ in one list alone: the namespaces, the names, or the values
-// of one label. This function unites similar selections by joining those lists, so a union selects
-// no extra object.
+// Merges similar selections, so that their rules can share a webhook. Selections are similar if
+// they differ in only one list: the namespaces, the names, or the values of one label. Only that
+// list is merged, so the union selects no extra objects.
 //
 // The result maps the name of a rule's own webhook to the union that replaces it. A rule that keeps
 // its own webhook has no entry.
