@@ -1,5 +1,5 @@
-// Judges a tempo.yaml that a chart or tempo-operator makes, and keeps the findings that hold
-// whichever release of the chart it is, and whatever the values that are not known.
+// Checks a tempo.yaml that a chart or tempo-operator generates. It keeps only the findings that
+// hold for every possible chart version, regardless of any unknown values.
 #pragma once
 
 #include "check/judge/object_evaluator.hpp"
@@ -14,15 +14,16 @@
 
 namespace tempo_admission::check {
 
-// False if the finding is about a field that the chart writes by itself.
-[[nodiscard]] bool is_in_user_written_text(const Diagnostic& what, const helm::TenantFile& file);
+// Returns false if the finding is about a field that comes from the chart's own templates.
+[[nodiscard]] bool is_in_user_written_text(const Diagnostic& diagnostic,
+                                           const helm::TenantFile& file);
 
 [[nodiscard]] Result<InputResult> judge_chart_config(const policy::Policy& policy,
                                                      const CheckOptions& options,
                                                      const CheckInput& input,
                                                      ObjectEvaluator& evaluator);
 
-// What is wrong with the image that the values choose. `result` is that of their tempo.yaml.
+// Checks the image that the Helm values select. `result` is the result for their tempo.yaml.
 [[nodiscard]] Diagnostics check_image(const helm::TenantFile& file, const CheckResult& result);
 
 }  // namespace tempo_admission::check

@@ -19,20 +19,21 @@
 namespace tempo_admission::check {
 namespace {
 
-bool has_variable(std::string_view text, Gaps gaps) {
+bool contains_unresolved_variable(std::string_view text, Gaps gaps) {
   return std::ranges::any_of(gaps, [text](const Gap& gap) {
     return !gap.variable.empty() && text.find(gap.variable) != text.npos;
   });
 }
 
-// Whether the finding is about the field that a parameter of unknown value sets, or says that a
-// block around that field is empty.
-bool is_set_by_gap(const Diagnostic& what, const InputResult& checked, Gaps gaps) {
-  if (gaps.empty() || what.path.empty() || !checked.rendered_config ||
-      !checked.rendered_config->key_of)
+// Returns true if the finding is about a field that a parameter with an unknown value sets, or
+// reports that the block around that field is empty.
+bool is_about_unknown_parameter(const Diagnostic& diagnostic, const InputResult& input_result,
+                                Gaps gaps) {
+  if (gaps.empty() || diagnostic.path.empty() || !input_result.rendered_config ||
+      !input_result.rendered_config->key_of)
     return false;
-  const std::string key = '.' + checked.rendered_config->key_of(what.path).path;
-  const bool is_about_block = what.code == code::config_dies_on_null.code;
+  const std::string key = '.' + input_result.rendered_config->key_of(diagnostic.path).path;
+  const bool is_about_block = diagnostic.code == code::config_dies_on_null.code;
   return std::ranges::any_of(gaps, [&](const Gap& gap) {
     const std::string& path = gap.only_value;
     return gap.kind == GapKind::values && !path.empty() &&
@@ -40,85 +41,90 @@ bool is_set_by_gap(const Diagnostic& what, const InputResult& checked, Gaps gaps
   });
 }
 
-// Values may move beside one unknown value, unless the edit writes each key of its path.
-bool may_clash(const Gap& gap, const Edit& edit) {
+// Returns true if an edit that moves values could overwrite something unknown. If the gap is a
+// single unknown value, that happens only if the edit contains every key of its path.
+bool edit_may_conflict_with_gap(const Gap& gap, const Edit& edit) {
   if (gap.kind == GapKind::file) return false;
   const auto path = names_in_path(gap.only_value);
-  const auto is_written = [&](std::string_view key) {
+  const auto is_in_edit = [&](std::string_view key) {
     return edit.replacement.find(key) != std::string::npos;
   };
-  return gap.kind == GapKind::patch || std::ranges::all_of(path, is_written);
+  return gap.kind == GapKind::patch || std::ranges::all_of(path, is_in_edit);
 }
 
-// A finding that moves values keeps its edit if no gap can be at their new place.
-void downgrade_for(Gaps gaps, ReportedFinding& found) {
-  Diagnostic& what = found.finding.what;
-  const bool is_move = what.code == code::values_ignored_key.code;
-  auto edits = std::move(what.edits);
-  auto reason = std::move(what.no_edits_because);
-  downgrade_to_warning(found);
+// Downgrades the finding. An edit that moves Helm values to another key is kept if no gap can hide
+// a value at that key.
+void downgrade_keeping_safe_edits(Gaps gaps, ReportedFinding& reported) {
+  Diagnostic& diagnostic = reported.finding.what;
+  const bool is_move = diagnostic.code == code::values_ignored_key.code;
+  auto edits = std::move(diagnostic.edits);
+  auto reason = std::move(diagnostic.no_edits_because);
+  downgrade_to_warning(reported);
   if (!is_move) return;
-  const auto clashes = [&](const Gap& gap) { return may_clash(gap, edits.front()); };
+  const auto conflicts = [&](const Gap& gap) {
+    return edit_may_conflict_with_gap(gap, edits.front());
+  };
   if (edits.empty())
-    what.no_edits_because = std::move(reason);
-  else if (std::ranges::any_of(gaps, clashes))
-    what.no_edits_because = "values that could not be read may already set the new key";
+    diagnostic.no_edits_because = std::move(reason);
+  else if (std::ranges::any_of(gaps, conflicts))
+    diagnostic.no_edits_because = "values that could not be read may already set the new key";
   else
-    what.edits = std::move(edits);
+    diagnostic.edits = std::move(edits);
 }
 
 }  // namespace
 
-bool is_about_absence(const Diagnostic& what) {
-  return what.cause == Cause::missing || catalog_row(what).is_about_absence;
+bool is_about_absence(const Diagnostic& diagnostic) {
+  return diagnostic.cause == Cause::missing || catalog_row(diagnostic).is_about_absence;
 }
 
-void downgrade_to_warning(ReportedFinding& found) {
-  Diagnostic& what = found.finding.what;
-  if (what.stops_tempo()) found.may_stop_tempo = true;
-  if (what.tempo_rejects) found.may_be_rejected = true;
-  if (what.impact == Impact::outage) found.may_be_outage = true;
-  lower_to_warning(what);
-  doubt_outage(what);
-  what.edits.clear();
-  what.no_edits_because.clear();
-  found.edits_in_file.clear();
-  if (auto& omitted = found.finding.omitted) {
+void downgrade_to_warning(ReportedFinding& reported) {
+  Diagnostic& diagnostic = reported.finding.what;
+  if (diagnostic.stops_tempo()) reported.may_stop_tempo = true;
+  if (diagnostic.tempo_rejects) reported.may_be_rejected = true;
+  if (diagnostic.impact == Impact::outage) reported.may_be_outage = true;
+  lower_to_warning(diagnostic);
+  doubt_outage(diagnostic);
+  diagnostic.edits.clear();
+  diagnostic.no_edits_because.clear();
+  reported.edits_in_file.clear();
+  if (auto& omitted = reported.finding.omitted) {
     omitted->warnings += std::exchange(omitted->errors, 0);
     for (const auto& [kind, count] : std::exchange(omitted->by_code, {}))
       omitted->by_code[{kind.first, Severity::warning}] += count;
   }
 }
 
-void drop_findings_on_unknown_values(InputResult& checked, Gaps gaps) {
-  CheckResult& result = checked.result;
-  std::erase_if(result.findings, [&](const ReportedFinding& found) {
-    return is_set_by_gap(found.finding.what, checked, gaps);
+void drop_findings_on_unknown_values(InputResult& input_result, Gaps gaps) {
+  CheckResult& result = input_result.result;
+  std::erase_if(result.findings, [&](const ReportedFinding& reported) {
+    return is_about_unknown_parameter(reported.finding.what, input_result, gaps);
   });
   if (std::ranges::all_of(gaps, &std::string::empty, &Gap::variable)) return;
   std::map<std::string, LineIndex> texts;  // by key
-  for (ReportedFinding& found : std::exchange(result.findings, {})) {
-    const policy::Finding& finding = found.finding;
+  for (ReportedFinding& reported : std::exchange(result.findings, {})) {
+    const policy::Finding& finding = reported.finding;
     const LineIndex& lines =
-        texts.try_emplace(finding.key, checked.texts[finding.key]).first->second;
+        texts.try_emplace(finding.key, input_result.texts[finding.key]).first->second;
     const auto rest =
         finding.what.position.known() ? lines.rest_of_line(finding.what.position) : "";
-    if (has_variable(rest.substr(0, rest.find(": ")), gaps)) continue;
-    if (has_variable(rest, gaps)) downgrade_to_warning(found);
-    result.findings.push_back(std::move(found));
+    if (contains_unresolved_variable(rest.substr(0, rest.find(": ")), gaps)) continue;
+    if (contains_unresolved_variable(rest, gaps)) downgrade_to_warning(reported);
+    result.findings.push_back(std::move(reported));
   }
 }
 
 void downgrade_uncertain(CheckResult& result, Gaps gaps) {
   const auto worst = gaps.empty() ? GapKind::file : std::ranges::max(gaps, {}, &Gap::kind).kind;
   if (worst == GapKind::file) return;
-  for (ReportedFinding& found : result.findings) {
-    const Diagnostic& what = found.finding.what;
-    if (worst == GapKind::patch || what.severity == Severity::warning || is_about_absence(what))
-      downgrade_for(gaps, found);
+  for (ReportedFinding& reported : result.findings) {
+    const Diagnostic& diagnostic = reported.finding.what;
+    if (worst == GapKind::patch || diagnostic.severity == Severity::warning ||
+        is_about_absence(diagnostic))
+      downgrade_keeping_safe_edits(gaps, reported);
   }
-  const auto stops_tempo = [](const ReportedFinding& found) {
-    return found.finding.what.stops_tempo();
+  const auto stops_tempo = [](const ReportedFinding& reported) {
+    return reported.finding.what.stops_tempo();
   };
   if (std::ranges::any_of(result.findings, stops_tempo)) return;
   result.tempo_accepts = result.tempo_runs = std::nullopt;

@@ -1,4 +1,4 @@
-// Lowers the errors that unread values could remove.
+// Downgrades or drops the findings that the unknown parts of an installation could invalidate.
 #pragma once
 
 #include <span>
@@ -11,18 +11,20 @@ namespace tempo_admission::check {
 
 using Gaps = std::span<const Gap>;
 
-// Whether more values could remove the finding, although all that is written stays.
-[[nodiscard]] bool is_about_absence(const Diagnostic& what);
+// Returns true if the finding is about something that is missing, so that additional values could
+// resolve it without changing the existing ones.
+[[nodiscard]] bool is_about_absence(const Diagnostic& diagnostic);
 
 // Turns the finding into a warning without edits.
-void downgrade_to_warning(ReportedFinding& found);
+void downgrade_to_warning(ReportedFinding& reported);
 
-// Removes the findings about values that hold a variable of a gap. One about the key of such a
-// value is downgraded. Also removes those about a field that a parameter of unknown value sets.
-void drop_findings_on_unknown_values(InputResult& checked, Gaps gaps);
+// Drops the findings about a value that contains an unresolved variable, or about a field that a
+// parameter with an unknown value sets. A finding about the key of a value with such a variable is
+// only downgraded.
+void drop_findings_on_unknown_values(InputResult& input_result, Gaps gaps);
 
-// Downgrades the findings that the missing part may remove, and takes back Tempo's verdict unless
-// an error is left that says it.
+// Downgrades the findings that the gaps could invalidate. The verdict on whether Tempo runs becomes
+// unknown, unless an error that stops Tempo remains.
 void downgrade_uncertain(CheckResult& result, Gaps gaps);
 
 }  // namespace tempo_admission::check

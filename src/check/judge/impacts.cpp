@@ -17,41 +17,42 @@
 namespace tempo_admission::check {
 namespace {
 
-bool is_about_credential(const ReportedFinding& found) {
-  return is_one_of(found.finding.what.code, {code::configmap_plaintext_credential.code,
-                                             code::overrides_literal_credential.code});
+bool is_about_credential(const ReportedFinding& reported) {
+  return is_one_of(reported.finding.what.code, {code::configmap_plaintext_credential.code,
+                                                code::overrides_literal_credential.code});
 }
 
-void rule_out_outage(ReportedFinding& found) {
-  doubt_outage(found.finding.what);
-  found.may_be_outage = false;
+void rule_out_outage(ReportedFinding& reported) {
+  doubt_outage(reported.finding.what);
+  reported.may_be_outage = false;
 }
 
-bool stops_tenant_on_purpose(const ReportedFinding& found) {
-  const Diagnostic& problem = found.finding.what;
+bool stops_tenant_on_purpose(const ReportedFinding& reported) {
+  const Diagnostic& problem = reported.finding.what;
   return problem.code == code::overrides_no_rate_limit.code && problem.impact != Impact::outage &&
-         !found.may_be_outage;
+         !reported.may_be_outage;
 }
 
-// An entry causes no outage if Tempo never applies it to a span, or if it is meant to refuse all.
-void spare_unused_entries(CheckResult& result) {
+// Rules out an outage for tenant entries that Tempo never applies to a span, or that refuse all
+// spans on purpose.
+void rule_out_unused_entry_outages(CheckResult& result) {
   bool is_unread = false;
   bool is_single_tenant = false;
   std::set<std::string> tenants_without_spans;
-  for_each_finding(result, [&](const ReportedFinding& found) {
-    const Diagnostic& problem = found.finding.what;
+  for_each_finding(result, [&](const ReportedFinding& reported) {
+    const Diagnostic& problem = reported.finding.what;
     is_unread |= problem.code == code::configmap_overrides_not_read.code;
     is_single_tenant |= problem.code == code::configmap_single_tenant.code;
     if (is_one_of(problem.code,
                   {code::overrides_glob_tenant.code, code::overrides_tenant_id.code}) ||
-        stops_tenant_on_purpose(found))
+        stops_tenant_on_purpose(reported))
       tenants_without_spans.insert(problem.tenant_name);
   });
-  for (ReportedFinding& found : result.findings) {
-    const std::string& tenant = found.finding.what.tenant_name;
+  for (ReportedFinding& reported : result.findings) {
+    const std::string& tenant = reported.finding.what.tenant_name;
     const bool gets_no_span = is_single_tenant && !is_one_of(tenant, {"*", "single-tenant"});
     if (!tenant.empty() && (is_unread || gets_no_span || tenants_without_spans.contains(tenant)))
-      rule_out_outage(found);
+      rule_out_outage(reported);
   }
 }
 
@@ -60,31 +61,33 @@ bool is_scaled_to_zero(const policy::Setup& setup) {
          std::ranges::all_of(setup.containers, &TempoContainer::is_scaled_to_zero);
 }
 
-// No known release reads a spare values file, but someone may deploy it by other means.
-bool matters_in_spare_file(const ReportedFinding& found) {
-  const Diagnostic& problem = found.finding.what;
+// Returns true if the finding matters even in a values file that no known release uses. Someone may
+// still deploy such a file by other means.
+bool matters_in_unused_values_file(const ReportedFinding& reported) {
+  const Diagnostic& problem = reported.finding.what;
   const bool is_lowered_error = catalog_row(problem).effect != Effect::warning;
   // Whether these two are outages depends on the pod's other containers, which are not known.
   const bool is_about_port = is_one_of(
       problem.code, {code::config_closed_port.code, code::config_unreachable_receiver.code});
-  return is_lowered_error || found.may_be_outage || is_about_port || is_about_credential(found) ||
-         problem.detail == Detail::ignored_opt_out;
+  return is_lowered_error || reported.may_be_outage || is_about_port ||
+         is_about_credential(reported) || problem.detail == Detail::ignored_opt_out;
 }
 
 }  // namespace
 
 void finalize_impacts(CheckResult& result, const policy::Setup& setup,
                       const policy::FindingCollector& collector) {
-  spare_unused_entries(result);
+  rule_out_unused_entry_outages(result);
   if (is_scaled_to_zero(setup)) std::ranges::for_each(result.findings, rule_out_outage);
-  // Tempo's charts say nothing of what another chart makes of its values.
+  // The values belong to the repository's own chart, so the rules for Tempo's charts do not apply.
+  // Only findings about credentials remain valid.
   if (std::ranges::any_of(setup.gaps, &Gap::matches_local_chart))
     std::erase_if(result.findings,
-                  [](const ReportedFinding& found) { return !is_about_credential(found); });
+                  [](const ReportedFinding& reported) { return !is_about_credential(reported); });
   if (std::ranges::none_of(setup.gaps, &Gap::is_unused_values_file)) return;
-  for (ReportedFinding& found : result.findings) {
-    Diagnostic& problem = found.finding.what;
-    if (!matters_in_spare_file(found) && !collector.has_severity_override(problem))
+  for (ReportedFinding& reported : result.findings) {
+    Diagnostic& problem = reported.finding.what;
+    if (!matters_in_unused_values_file(reported) && !collector.has_severity_override(problem))
       problem.impact = Impact::minor;
   }
 }

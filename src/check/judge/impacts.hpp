@@ -1,4 +1,5 @@
-// Ranks a file's findings by what no single rule sees: its other findings, and how it is deployed.
+// Adjusts the impact of a file's findings, using context that no single rule has: the file's other
+// findings, and how the file is deployed.
 #pragma once
 
 #include "tempo_admission/check/result.hpp"
@@ -7,7 +8,7 @@
 
 namespace tempo_admission::check {
 
-// Call it when the result has all its findings.
+// Must be called after all findings have been added to `result`.
 void finalize_impacts(CheckResult& result, const policy::Setup& setup,
                       const policy::FindingCollector& collector);
 

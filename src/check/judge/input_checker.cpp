@@ -32,8 +32,8 @@ namespace {
 
 using policy::TextFormat;
 
-// Whoever names a file of tenants expects the policy to have a rule for it. A search checks only
-// whether Tempo loads it then.
+// Fails if the user explicitly passed a file of tenants that no policy rule covers. If a search
+// found the file, that is not an error, and the only check is whether Tempo loads it.
 Result<void> require_rule(const policy::Policy& policy, const CheckOptions& options,
                           TextFormat format) {
   if (format == TextFormat::config || options.is_search) return {};
@@ -46,29 +46,31 @@ Result<void> require_rule(const policy::Policy& policy, const CheckOptions& opti
   return {};
 }
 
-// Tempo does not start on a bad file, whatever the mode of a rule is. A limit of the policy keeps
-// its mode if a webhook will apply it.
-void set_mode(std::optional<policy::Mode> ceiling, bool passes_webhook, CheckResult& result) {
-  for_each_finding(result, [&](ReportedFinding& found) {
-    if (!passes_webhook || !found.finding.what.from_policy)
-      found.finding.mode = ceiling.value_or(policy::Mode::enforce);
+// Sets the mode of the findings in a tempo.yaml to `ceiling`, or else to enforce, because Tempo
+// does not start with a bad file in any mode. A violation of the policy's limits keeps its mode if
+// the file will pass through the webhook.
+void override_finding_modes(std::optional<policy::Mode> ceiling, bool passes_webhook,
+                            CheckResult& result) {
+  for_each_finding(result, [&](ReportedFinding& reported) {
+    if (!passes_webhook || !reported.finding.what.from_policy)
+      reported.finding.mode = ceiling.value_or(policy::Mode::enforce);
   });
 }
 
-// For a subject that no rule has seen.
-InputResult result_named(const CheckInput& input, const std::string& name,
-                         const std::string& space) {
-  InputResult checked{.input = &input};
-  checked.result.line = input.subject->line;
-  checked.result.written = input.subject->written;
-  checked.result.kind = "ConfigMap";
-  checked.result.name = name;
-  checked.result.namespace_name = space;
-  return checked;
+// Returns an empty result for an input that no rule has checked.
+InputResult make_config_map_result(const CheckInput& input, const std::string& name,
+                                   const std::string& namespace_name) {
+  InputResult input_result{.input = &input};
+  input_result.result.line = input.subject->line;
+  input_result.result.written = input.subject->written;
+  input_result.result.kind = "ConfigMap";
+  input_result.result.name = name;
+  input_result.result.namespace_name = namespace_name;
+  return input_result;
 }
 
-// The API server refuses the object before any webhook is asked.
-void forget_verdict(CheckResult& result) {
+// Clears the verdict and the patch of an object that the API server refuses before any webhook.
+void clear_verdict(CheckResult& result) {
   result.tempo_accepts.reset();
   result.tempo_runs.reset();
   result.tempo_version.clear();
@@ -76,8 +78,8 @@ void forget_verdict(CheckResult& result) {
 }
 
 bool has_newer_field(const CheckResult& result) {
-  return std::ranges::any_of(result.findings, [](const ReportedFinding& found) {
-    return is_newer_field(found.finding.what.code);
+  return std::ranges::any_of(result.findings, [](const ReportedFinding& reported) {
+    return is_newer_field(reported.finding.what.code);
   });
 }
 
@@ -86,42 +88,45 @@ bool shares_config_map_with_config(const Subject& subject) {
   return !subject.made.empty() && subject.made.back().tempo.chart == "tempo";
 }
 
-std::string advice_on_webhook(const CheckResult& of_tempo, const CheckResult& of_webhook,
-                              const policy::Finding& refusal) {
+std::string webhook_refusal_hint(const CheckResult& actual_result,
+                                 const CheckResult& webhook_result,
+                                 const policy::Finding& refusal) {
   if (refusal.what.code == code::configmap_defaults_above_limit.code)
     return "the webhook checks the default even if no tenant gets it; " +
            hint_with_reasons(refusal.what);
   if (refusal.what.code == code::overrides_legacy_format.code &&
-      of_webhook.tempo_version == of_tempo.tempo_version)
+      webhook_result.tempo_version == actual_result.tempo_version)
     return "the webhook sees enable_legacy_overrides in another ConfigMap only with "
            "--read-configmaps; set 'tempo.legacyOverrides' to true in its policy";
-  if (of_webhook.tempo_version == of_tempo.tempo_version)
+  if (webhook_result.tempo_version == actual_result.tempo_version)
     return "the webhook sees neither image nor flags; set tempoVersion and tempo.expandEnv in its "
            "policy";
   return "the webhook does not see the image; add the label tempo-admission.io/tempo-version, set "
          "tempoVersion: \"" +
-         of_tempo.tempo_version + "\" in its rule '" + refusal.rule +
+         actual_result.tempo_version + "\" in its rule '" + refusal.rule +
          "', or use the chart for this Tempo";
 }
 
-Diagnostic as_refusal_of_webhook(const CheckResult& of_tempo, const CheckResult& of_webhook,
-                                 const policy::Finding& refusal) {
+Diagnostic webhook_refusal_diagnostic(const CheckResult& actual_result,
+                                      const CheckResult& webhook_result,
+                                      const policy::Finding& refusal) {
   const Diagnostic& cause = refusal.what;
-  Diagnostic what = diagnostic(code::manifest_webhook_refuses, cause.position,
-                               "the webhook would refuse this: " + cause.message,
-                               advice_on_webhook(of_tempo, of_webhook, refusal), cause.path);
-  what.tenant_name = cause.tenant_name;
-  what.hint_paths = cause.hint_paths;
-  // Nobody knows whether this Tempo loads the file, so the webhook may be right.
-  if (has_newer_field(of_tempo)) what.severity = Severity::warning;
-  return what;
+  Diagnostic problem =
+      diagnostic(code::manifest_webhook_refuses, cause.position,
+                 "the webhook would refuse this: " + cause.message,
+                 webhook_refusal_hint(actual_result, webhook_result, refusal), cause.path);
+  problem.tenant_name = cause.tenant_name;
+  problem.hint_paths = cause.hint_paths;
+  // It is unknown whether this Tempo version loads the file, so the webhook may be right.
+  if (has_newer_field(actual_result)) problem.severity = Severity::warning;
+  return problem;
 }
 
 // Returns the tempo.yaml of the input, or "" unless all of it is known.
-std::string_view config_text_of(const InputResult& checked) {
-  if (const auto* rendered = checked.rendered_config)
+std::string_view config_text_of(const InputResult& input_result) {
+  if (const auto* rendered = input_result.rendered_config)
     return rendered->is_whole ? rendered->text : std::string_view();
-  const tempo::Text* text = checked.input->setup.text(TextFormat::config);
+  const tempo::Text* text = input_result.input->setup.text(TextFormat::config);
   return text != nullptr && text->is_whole ? text->bytes : std::string_view();
 }
 
@@ -130,90 +135,96 @@ std::string_view config_text_of(const InputResult& checked) {
 Result<std::optional<InputResult>> InputChecker::judge(const CheckInput& input,
                                                        const InputGroup& group) {
   const Subject& subject = *input.subject;
-  auto asked = apply_rules(input);
-  if (!asked) return asked;
-  std::optional<InputResult>& checked = *asked;
-  if (checked) {
-    report_webhook_refusal(*checked);
-    report_unread_retention(*checked);
+  auto outcome = apply_rules(input);
+  if (!outcome) return outcome;
+  std::optional<InputResult>& input_result = *outcome;
+  if (input_result) {
+    report_webhook_refusal(*input_result);
+    report_unread_retention(*input_result);
   }
-  if (!checked && !subject.refusals.empty()) checked = evaluator_.result_without_rules(input);
-  if (checked) add_subject_findings(*checked);
-  add_gateway_findings(gateways_.check(subject, group), input, checked);
-  if (checked) fill_offending_values(*checked);
-  const bool is_clean =
-      checked && checked->result.findings.empty() && checked->result.suppressed.empty();
-  if (is_clean && !subject.is_listed_if_clean) checked.reset();
-  return asked;
+  if (!input_result && !subject.refusals.empty())
+    input_result = evaluator_.result_without_rules(input);
+  if (input_result) add_subject_findings(*input_result);
+  add_gateway_findings(gateways_.check(subject, group), input, input_result);
+  if (input_result) fill_offending_values(*input_result);
+  const bool is_clean = input_result && input_result->result.findings.empty() &&
+                        input_result->result.suppressed.empty();
+  if (is_clean && !subject.is_listed_if_clean) input_result.reset();
+  return outcome;
 }
 
 Result<std::optional<InputResult>> InputChecker::apply_rules(const CheckInput& input) {
   const Subject& subject = *input.subject;
   if (std::holds_alternative<Remark>(subject.asked))
-    return result_named(input, subject.name, subject.namespace_name);
+    return make_config_map_result(input, subject.name, subject.namespace_name);
   if (const auto* file = std::get_if<LooseFile>(&subject.asked)) return apply_rules(input, *file);
   if (input.is_encrypted) return std::nullopt;
-  auto checked = evaluator_.evaluate_object(input, stored_);
-  if (!checked)
-    return failure("the webhook cannot process this object: " + checked.error().message);
-  if (*checked) {
-    drop_findings_on_unknown_values(**checked, input.setup.gaps);
-    downgrade_uncertain((*checked)->result, input.setup.gaps);
+  auto input_result = evaluator_.evaluate_object(input, stored_);
+  if (!input_result)
+    return failure("the webhook cannot process this object: " + input_result.error().message);
+  if (*input_result) {
+    drop_findings_on_unknown_values(**input_result, input.setup.gaps);
+    downgrade_uncertain((*input_result)->result, input.setup.gaps);
   }
-  return checked;
+  return input_result;
 }
 
 Result<InputResult> InputChecker::apply_rules(const CheckInput& input, const LooseFile& file) {
-  if (auto ruled = require_rule(policy_, options_, file.format); !ruled)
-    return tl::unexpected(ruled.error());
+  if (auto rule_check = require_rule(policy_, options_, file.format); !rule_check)
+    return tl::unexpected(rule_check.error());
   const bool is_config = file.format == TextFormat::config;
-  const bool is_charts = is_config && !input.subject->made.empty();
-  auto checked = is_charts ? judge_chart_config(policy_, options_, input, evaluator_)
-                           : evaluator_.evaluate_file(input, file.text, input.setup);
-  if (!checked) return failure("the webhook cannot process it: " + checked.error().message);
-  if (!input.subject->made.empty()) checked->result.becomes = file.key;
-  if (!is_charts) drop_findings_on_unknown_values(*checked, input.setup.gaps);
-  if (is_config && !options_.is_review()) set_mode(options_.ceiling, is_charts, checked->result);
-  downgrade_uncertain(checked->result, input.setup.gaps);
-  return checked;
+  const bool is_generated_config = is_config && !input.subject->made.empty();
+  auto input_result = is_generated_config ? judge_chart_config(policy_, options_, input, evaluator_)
+                                          : evaluator_.evaluate_file(input, file.text, input.setup);
+  if (!input_result)
+    return failure("the webhook cannot process it: " + input_result.error().message);
+  if (!input.subject->made.empty()) input_result->result.becomes = file.key;
+  if (!is_generated_config) drop_findings_on_unknown_values(*input_result, input.setup.gaps);
+  if (is_config && !options_.is_review())
+    override_finding_modes(options_.ceiling, is_generated_config, input_result->result);
+  downgrade_uncertain(input_result->result, input.setup.gaps);
+  return input_result;
 }
 
-// The webhook sees neither image nor flags, so it may refuse what this Tempo loads.
-void InputChecker::report_webhook_refusal(InputResult& checked) {
-  const CheckInput& input = *checked.input;
-  CheckResult& result = checked.result;
+// Reports if the webhook would refuse a file that Tempo loads. That can happen because the webhook
+// sees neither the image nor the flags.
+void InputChecker::report_webhook_refusal(InputResult& input_result) {
+  const CheckInput& input = *input_result.input;
+  CheckResult& result = input_result.result;
   if (!input.seen_by_webhook || !result.allowed() || options_.tempo.upgraded_from) return;
-  CheckInput as_webhook = input;
-  as_webhook.setup = *input.seen_by_webhook;
-  if (input.subject->is_object()) as_webhook.holder = {};
-  if (shares_config_map_with_config(*input.subject)) as_webhook.setup.texts = input.setup.texts;
+  CheckInput webhook_input = input;
+  webhook_input.setup = *input.seen_by_webhook;
+  if (input.subject->is_object()) webhook_input.holder = {};
+  if (shares_config_map_with_config(*input.subject)) webhook_input.setup.texts = input.setup.texts;
   const auto* file = std::get_if<LooseFile>(&input.subject->asked);
-  auto seen = file != nullptr ? evaluator_.evaluate_file(as_webhook, file->text, as_webhook.setup)
-                                    .value_or(InputResult())
-                              : evaluator_.evaluate_object(as_webhook, stored_)
-                                    .value_or(std::nullopt)
-                                    .value_or(InputResult());
-  // Nothing changes a stored text before the webhook has it.
+  auto webhook_view = file != nullptr
+                          ? evaluator_.evaluate_file(webhook_input, file->text, webhook_input.setup)
+                                .value_or(InputResult())
+                          : evaluator_.evaluate_object(webhook_input, stored_)
+                                .value_or(std::nullopt)
+                                .value_or(InputResult());
+  // In a scan, the webhook sees exactly the stored contents, so gaps are irrelevant.
   const Gaps gaps = options_.tempo.is_stored ? Gaps() : Gaps(input.setup.gaps);
-  drop_findings_on_unknown_values(seen, gaps);
-  downgrade_uncertain(seen.result, gaps);
-  // The first refusal that is not suppressed stands for the rest.
-  for (ReportedFinding& refusal : seen.result.findings) {
+  drop_findings_on_unknown_values(webhook_view, gaps);
+  downgrade_uncertain(webhook_view.result, gaps);
+  // Report only the first refusal that is not suppressed.
+  for (ReportedFinding& refusal : webhook_view.result.findings) {
     if (!policy::denies(refusal.finding)) continue;
-    refusal.finding.what = as_refusal_of_webhook(result, seen.result, refusal.finding);
-    checked.texts.merge(seen.texts);
+    refusal.finding.what = webhook_refusal_diagnostic(result, webhook_view.result, refusal.finding);
+    input_result.texts.merge(webhook_view.texts);
     if (collector_.add(std::move(refusal), result)) return;
   }
 }
 
-// `scan` and the webhook report this for the workload. A file deletes nothing yet, so it warns.
-void InputChecker::report_unread_retention(InputResult& checked) const {
-  const CheckInput& input = *checked.input;
+// Reports a retention that Tempo 2 ignores. `scan` and the webhook report this for the workload
+// instead. Here it is only a warning, because a file that is not deployed yet deletes nothing.
+void InputChecker::report_unread_retention(InputResult& input_result) const {
+  const CheckInput& input = *input_result.input;
   const auto key = input.holder.keys.find(TextFormat::config);
   if (key == input.holder.keys.end() || options_.tempo.is_stored || options_.is_review()) return;
   for (const TempoContainer& container : input.setup.containers) {
     auto problem = find_unread_retention(policy_, options_.tempo, input.setup,
-                                         config_text_of(checked), container);
+                                         config_text_of(input_result), container);
     if (!problem) continue;
     problem->severity = Severity::warning;
     problem->hint = "give 'compactor' and 'backend_worker' the same compaction.block_retention";
@@ -221,42 +232,44 @@ void InputChecker::report_unread_retention(InputResult& checked) const {
                                   .mode = policy::Mode::enforce,
                                   .key = key->second,
                                   .what = *std::move(problem)};
-    collector_.add({finding}, checked.result);
+    collector_.add({finding}, input_result.result);
     return;
   }
 }
 
-// Only a gateway in a ConfigMap can be without a result so far.
-void InputChecker::add_gateway_findings(GatewayFindings found, const CheckInput& input,
-                                        std::optional<InputResult>& checked) const {
-  if (found.findings.empty()) return;
-  if (!checked) {
+// Creates the result if there is none yet, which can happen only for a gateway in a ConfigMap.
+void InputChecker::add_gateway_findings(GatewayFindings gateway_findings, const CheckInput& input,
+                                        std::optional<InputResult>& input_result) const {
+  if (gateway_findings.findings.empty()) return;
+  if (!input_result) {
     const Creation& creation = std::get<Creation>(input.subject->asked);
-    checked = result_named(input, creation.name, creation.namespace_name);
+    input_result = make_config_map_result(input, creation.name, creation.namespace_name);
   }
-  checked->texts.merge(found.texts);
-  for (policy::Finding& finding : found.findings)
-    collector_.add({std::move(finding)}, checked->result);
+  input_result->texts.merge(gateway_findings.texts);
+  for (policy::Finding& finding : gateway_findings.findings)
+    collector_.add({std::move(finding)}, input_result->result);
 }
 
-// Adds what is known before any rule is asked, whatever its mode.
-void InputChecker::add_subject_findings(InputResult& checked) const {
-  const Subject& subject = *checked.input->subject;
-  const auto add = [&](const char* rule, const Diagnostic& what) {
+// Adds the findings that do not come from policy rules, and so do not depend on their modes:
+// problems with Helm's processing or the image, and refusals by the API server.
+void InputChecker::add_subject_findings(InputResult& input_result) const {
+  const Subject& subject = *input_result.input->subject;
+  const auto add = [&](const char* rule, const Diagnostic& diagnostic) {
     const policy::Finding finding{
-        .rule = rule, .mode = policy::Mode::enforce, .key = {}, .what = what};
-    return collector_.add({finding}, checked.result);
+        .rule = rule, .mode = policy::Mode::enforce, .key = {}, .what = diagnostic};
+    return collector_.add({finding}, input_result.result);
   };
   for (const Diagnostic& change : subject.changes)
     add(change.code == code::manifest_open_gateway.code ? "check" : "helm", change);
-  if (checked.rendered_config != nullptr)
-    for (const Diagnostic& what : check_image(subject.made.back(), checked.result))
-      add("helm", what);
+  if (input_result.rendered_config != nullptr)
+    for (const Diagnostic& diagnostic : check_image(subject.made.back(), input_result.result))
+      add("helm", diagnostic);
   for (const Diagnostic& refusal : subject.refusals)
-    if (add("kubernetes", refusal)) forget_verdict(checked.result);
-  // Values that are not known may undo what Helm does to the others.
-  if (!subject.made.empty()) downgrade_uncertain(checked.result, checked.input->setup.gaps);
-  finalize_impacts(checked.result, checked.input->setup, collector_);
+    if (add("kubernetes", refusal)) clear_verdict(input_result.result);
+  // Unknown values may invalidate the findings about Helm's processing, too.
+  if (!subject.made.empty())
+    downgrade_uncertain(input_result.result, input_result.input->setup.gaps);
+  finalize_impacts(input_result.result, input_result.input->setup, collector_);
 }
 
 }  // namespace tempo_admission::check

@@ -16,27 +16,28 @@
 
 namespace tempo_admission::check {
 
-// Borrows the policy and the options. Not thread-safe.
+// `policy` and `options` must outlive the checker. Not thread-safe.
 class InputChecker {
  public:
   InputChecker(const policy::Policy& policy, const CheckOptions& options, OpenGateways gateways)
       : policy_(policy), options_(options), gateways_(std::move(gateways)) {}
 
-  // nullopt if there is nothing to say about the subject. Error: why it cannot be judged.
+  // Checks one input. Returns nullopt if there is nothing to report about it, and an error if it
+  // cannot be checked.
   [[nodiscard]] Result<std::optional<InputResult>> judge(const CheckInput& input,
                                                          const InputGroup& group);
 
-  // The Services and ServiceMonitors that were judged, as they would be stored.
+  // Returns the Services and ServiceMonitors checked so far, with the webhook's patches applied.
   [[nodiscard]] const RenderedObjects& stored() const { return stored_; }
 
  private:
   [[nodiscard]] Result<std::optional<InputResult>> apply_rules(const CheckInput& input);
   [[nodiscard]] Result<InputResult> apply_rules(const CheckInput& input, const LooseFile& file);
-  void report_webhook_refusal(InputResult& checked);
-  void report_unread_retention(InputResult& checked) const;
-  void add_gateway_findings(GatewayFindings found, const CheckInput& input,
-                            std::optional<InputResult>& checked) const;
-  void add_subject_findings(InputResult& checked) const;
+  void report_webhook_refusal(InputResult& input_result);
+  void report_unread_retention(InputResult& input_result) const;
+  void add_gateway_findings(GatewayFindings gateway_findings, const CheckInput& input,
+                            std::optional<InputResult>& input_result) const;
+  void add_subject_findings(InputResult& input_result) const;
 
   const policy::Policy& policy_;
   const CheckOptions& options_;

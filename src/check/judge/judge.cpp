@@ -24,11 +24,12 @@
 namespace tempo_admission::check {
 namespace {
 
-std::vector<CheckResult*> results_of(std::span<BatchResult> batch_results) {
+std::vector<CheckResult*> collect_results(std::span<BatchResult> batch_results) {
   std::vector<CheckResult*> results;
   for (BatchResult& batch_result : batch_results)
     for (GroupResult& group_result : batch_result.group_results)
-      for (InputResult& checked : group_result.input_results) results.push_back(&checked.result);
+      for (InputResult& input_result : group_result.input_results)
+        results.push_back(&input_result.result);
   return results;
 }
 
@@ -46,11 +47,11 @@ BatchResult judge_batch(const Batch& batch, InputChecker& judge, CheckRun& run) 
     GroupResult& group_result =
         batch_result.group_results.emplace_back(GroupResult{.group = &group});
     for (const CheckInput& input : group.inputs) {
-      auto checked = judge.judge(input, group);
-      if (!checked)
-        add_failure(*batch.source, *input.subject, checked.error(), run.failures);
-      else if (*checked)
-        group_result.input_results.push_back(**std::move(checked));
+      auto input_result = judge.judge(input, group);
+      if (!input_result)
+        add_failure(*batch.source, *input.subject, input_result.error(), run.failures);
+      else if (*input_result)
+        group_result.input_results.push_back(**std::move(input_result));
     }
   }
   const bool is_one_object = batch.kind == Batch::Kind::object || batch.kind == Batch::Kind::config;
@@ -58,32 +59,35 @@ BatchResult judge_batch(const Batch& batch, InputChecker& judge, CheckRun& run) 
   return batch_result;
 }
 
-// Each comment belongs to the nearest result above it. The results are those of one file. It may
-// be read both as objects and as values, and each of the two reports its own comments.
-void note_comments_of_file(const Batch& first, std::span<BatchResult> batch_results,
-                           const policy::FindingCollector& collector) {
+// Reports the comments that an unfinished --fix left in one file. Each goes to the nearest result
+// above it. A file may be read both as objects and as Helm values, and each reading reports only
+// its own comments.
+void report_unfinished_fixes_in_file(const Batch& first, std::span<BatchResult> batch_results,
+                                     const policy::FindingCollector& collector) {
   const SourceText& file = *first.source;
-  const std::vector<CheckResult*> results = results_of(batch_results);
+  const std::vector<CheckResult*> results = collect_results(batch_results);
   if (results.empty()) return;
-  for (const ReportedFinding& found : unfinished_fixes(file.lines)) {
-    if (is_about_values(found, file.lines) != (first.kind == Batch::Kind::values)) continue;
+  for (const ReportedFinding& reported : unfinished_fixes(file.lines)) {
+    if (is_about_values(reported, file.lines) != (first.kind == Batch::Kind::values)) continue;
     auto line = results.front()->line;
     for (const CheckResult* result : results)
-      if (result->line <= found.in_file->line) line = std::max(line, result->line);
+      if (result->line <= reported.in_file->line) line = std::max(line, result->line);
     for (CheckResult* result : results)
-      if (result->line == line) collector.add(found, *result);
+      if (result->line == line) collector.add(reported, *result);
   }
 }
 
-// The resources of tempo-operator follow the objects of their file.
-void note_unfinished_fixes(std::span<BatchResult> batch_results,
-                           const policy::FindingCollector& collector) {
+// Splits the results by file, and reports each file's unfinished fixes. The batches for operator
+// resources come right after the objects of their file, and count as part of it.
+void report_unfinished_fixes(std::span<BatchResult> batch_results,
+                             const policy::FindingCollector& collector) {
   while (!batch_results.empty()) {
     const Batch& first = *batch_results.front().batch;
-    const auto end = std::ranges::find_if(batch_results, [&](const BatchResult& one) {
-      return one.batch->source != first.source && one.batch->kind != Batch::Kind::resources;
+    const auto end = std::ranges::find_if(batch_results, [&](const BatchResult& batch_result) {
+      return batch_result.batch->source != first.source &&
+             batch_result.batch->kind != Batch::Kind::resources;
     });
-    note_comments_of_file(first, {batch_results.begin(), end}, collector);
+    report_unfinished_fixes_in_file(first, {batch_results.begin(), end}, collector);
     batch_results = {end, batch_results.end()};
   }
 }
@@ -92,19 +96,19 @@ void note_unfinished_fixes(std::span<BatchResult> batch_results,
 
 UnplacedResults judge(const policy::Policy& policy, const CheckOptions& options,
                       const ResolvedInputs& resolved) {
-  UnplacedResults judged{.batch_results = {}, .run = resolved.initial_run};
+  UnplacedResults unplaced{.batch_results = {}, .run = resolved.initial_run};
   InputChecker checker(policy, options, OpenGateways(policy, options, resolved));
   for (const Batch& batch : resolved.batches)
-    judged.batch_results.push_back(judge_batch(batch, checker, judged.run));
+    unplaced.batch_results.push_back(judge_batch(batch, checker, unplaced.run));
 
   const policy::FindingCollector collector(policy.model(), options.now);
-  note_unfinished_fixes(judged.batch_results, collector);
-  judged.run.endpoints = checker.stored().endpoints();
-  report_scrape_problems(policy, options, judged.batch_results);
-  for (const DuplicateTenant& twice : find_duplicate_tenants(policy, resolved.batches))
-    for (CheckResult* result : results_of({&judged.batch_results[twice.batch], 1}))
-      collector.add({twice.finding}, *result);
-  return judged;
+  report_unfinished_fixes(unplaced.batch_results, collector);
+  unplaced.run.endpoints = checker.stored().endpoints();
+  report_scrape_problems(policy, options, unplaced.batch_results);
+  for (const DuplicateTenant& duplicate : find_duplicate_tenants(policy, resolved.batches))
+    for (CheckResult* result : collect_results({&unplaced.batch_results[duplicate.batch], 1}))
+      collector.add({duplicate.finding}, *result);
+  return unplaced;
 }
 
 }  // namespace tempo_admission::check

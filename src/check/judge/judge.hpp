@@ -1,5 +1,6 @@
-// The second step: every rule runs here, once, whatever the way in. decide() has the rules about
-// one object, which the webhook runs too; this folder adds those that need more than it can see.
+// The second step of a check, which runs every rule once for any kind of input. decide() implements
+// the rules about a single object, which the webhook runs too. This folder adds the rules that need
+// more context.
 #pragma once
 
 #include "check/judge/unplaced_results.hpp"

@@ -29,38 +29,40 @@ using discovery::Link;
 using discovery::ServiceEndpoint;
 using Mismatch = std::optional<Diagnostic>;
 
-std::string loss_of(AddressUse use) {
+std::string describe_consequence(AddressUse use) {
   return use == AddressUse::query ? "every query fails" : "no trace arrives";
 }
 
 // Returns a finding about a client that certainly fails. It is an outage unless Tempo has no pods.
-Diagnostic failing_client(const FindingInfo& info, const ServiceEndpoint& endpoint,
-                          std::string message, std::string hint) {
+Diagnostic failing_client_diagnostic(const FindingInfo& info, const ServiceEndpoint& endpoint,
+                                     std::string message, std::string hint) {
   Diagnostic problem = diagnostic(info, {}, std::move(message), std::move(hint));
   problem.impact = outage_if(endpoint.pods > 0);
   return problem;
 }
 
-// The port of the endpoint that leads to where Tempo listens for this; 0 if none is known.
-std::int64_t port_for(AddressUse use, const ServiceEndpoint& endpoint) {
+// Returns the Service port that forwards to Tempo's listener for `use`, or 0 if none is known.
+std::int64_t find_service_port(AddressUse use, const ServiceEndpoint& endpoint) {
   for (const auto& [port, target] : endpoint.targets)
     if (endpoint.listeners.contains(target) && endpoint.listeners.at(target) == use) return port;
   return 0;
 }
 
-// A chart's Services have more ports than are known here. A port that leads to none of Tempo's may
-// be a proxy's, or is the subject of config/closed-port.
-bool is_wrong(std::int64_t port, AddressUse use, const ServiceEndpoint& endpoint) {
+// Returns true if `port` does not lead to Tempo's listener for `use`. A Service port that leads to
+// none of Tempo's listeners is accepted, because it may be a proxy's, or config/closed-port reports
+// it. For a chart's Service, not all ports are known, so only common ones are rejected.
+bool is_wrong_port(std::int64_t port, AddressUse use, const ServiceEndpoint& endpoint) {
   if (const auto target = endpoint.targets.find(port); target != endpoint.targets.end())
     return endpoint.listeners.contains(target->second) &&
            endpoint.listeners.at(target->second) != use;
   if (endpoint.kind == ServiceEndpoint::Kind::of_chart)
     return std::set<std::int64_t>{80, 3100, 3200, 4317, 4318}.contains(port);
-  return endpoint.kind == ServiceEndpoint::Kind::cluster_ip || port_for(use, endpoint) > 0;
+  return endpoint.kind == ServiceEndpoint::Kind::cluster_ip || find_service_port(use, endpoint) > 0;
 }
 
-// A Service with a cluster IP forwards only the ports that it lists, but a variable may stand for
-// any port. Without a cluster IP, the client may reach a sidecar or a further receiver.
+// Returns true if a port that the Service does not list may still reach a listener. That is
+// possible if one of its ports is an unresolved variable, or if it has no cluster IP, in which case
+// clients connect directly to the pod, with its sidecars and other receivers.
 bool may_reach_other_listener(std::int64_t port, const ServiceEndpoint& endpoint) {
   const bool has_unknown_port = endpoint.targets.contains(0);
   return !endpoint.targets.contains(port) &&
@@ -70,31 +72,35 @@ bool may_reach_other_listener(std::int64_t port, const ServiceEndpoint& endpoint
 Mismatch check_port(const Link& link, const ServiceEndpoint& endpoint) {
   constexpr auto subjects = std::to_array({"queries", "OTLP over gRPC", "OTLP over HTTP"});
   const auto [use, port] = std::tie(link.reference.use, link.reference.port);
-  if (use > AddressUse::otlp_http || port == 0 || !is_wrong(port, use, endpoint)) return {};
+  if (use > AddressUse::otlp_http || port == 0 || !is_wrong_port(port, use, endpoint)) return {};
   const std::string subject = subjects.at(static_cast<std::size_t>(use));
   auto hint = "name a Service and a port that lead to where Tempo listens for " + subject;
   if (endpoint.kind == ServiceEndpoint::Kind::of_chart && use != AddressUse::query)
     hint = std::string("send to the distributor, with traces.otlp.") +
            (use == AddressUse::otlp_grpc ? "grpc" : "http") + ".enabled: true in Tempo's values";
-  if (const auto right = port_for(use, endpoint)) hint = "write port " + std::to_string(right);
-  Diagnostic problem = failing_client(code::manifest_client_port, endpoint,
-                                      in_quotes(endpoint.name) + " does not take " + subject +
-                                          " on port " + std::to_string(port) + ": " + loss_of(use),
-                                      hint);
+  if (const auto correct_port = find_service_port(use, endpoint))
+    hint = "write port " + std::to_string(correct_port);
+  Diagnostic problem = failing_client_diagnostic(code::manifest_client_port, endpoint,
+                                                 in_quotes(endpoint.name) + " does not take " +
+                                                     subject + " on port " + std::to_string(port) +
+                                                     ": " + describe_consequence(use),
+                                                 hint);
   if (may_reach_other_listener(port, endpoint)) doubt_outage(problem);
   return problem;
 }
 
-// A name without a namespace may be that of another cluster's Tempo.
-Mismatch check_name(const Link& link, const ServiceEndpoint& endpoint) {
+// Reports a client that uses a Service name of Tempo's other chart. It does so only within one
+// known namespace, because the name could otherwise refer to a Tempo in another cluster.
+Mismatch check_service_name(const Link& link, const ServiceEndpoint& endpoint) {
   const discovery::AddressReference& client = link.reference;
   if (client.use > AddressUse::otlp_http || endpoint.namespace_name.empty() ||
       client.place.namespace_name != endpoint.namespace_name)
     return {};
-  return diagnostic(code::manifest_client_port, {},
-                    "this release has no Service " + in_quotes(endpoint.name) +
-                        ", which is a name of Tempo's other chart: " + loss_of(client.use),
-                    "write " + endpoint.suggested_service);
+  return diagnostic(
+      code::manifest_client_port, {},
+      "this release has no Service " + in_quotes(endpoint.name) +
+          ", which is a name of Tempo's other chart: " + describe_consequence(client.use),
+      "write " + endpoint.suggested_service);
 }
 
 Mismatch check_tenant(const Link& link, const ServiceEndpoint& endpoint) {
@@ -108,14 +114,15 @@ Mismatch check_tenant(const Link& link, const ServiceEndpoint& endpoint) {
                            ? "add jsonData: {httpHeaderName1: X-Scope-OrgID} and secureJsonData: "
                              "{httpHeaderValue1: TENANT} to the data source"
                            : "add headers: {X-Scope-OrgID: TENANT} to the exporter";
-  return failing_client(
+  return failing_client_diagnostic(
       code::manifest_client_without_tenant, endpoint,
       "no tenant is sent to " + in_quotes(endpoint.name) +
-          ", which has multitenancy: " + loss_of(client.use),
+          ", which has multitenancy: " + describe_consequence(client.use),
       endpoint.has_tokens ? "name the gateway instead, and log in with a declared token" : header);
 }
 
-// A port that leads elsewhere may be a proxy's.
+// Reports a client and a listener that disagree about TLS. Ports that do not lead to that listener
+// are skipped, because they may belong to a proxy.
 Mismatch check_tls(const Link& link, const ServiceEndpoint& endpoint) {
   const discovery::AddressReference& client = link.reference;
   const auto target = endpoint.targets.find(client.port);
@@ -126,15 +133,16 @@ Mismatch check_tls(const Link& link, const ServiceEndpoint& endpoint) {
     return {};
   const bool is_grpc = client.use == AddressUse::otlp_grpc;
   if (has_tls->second)
-    return failing_client(code::manifest_client_tls, endpoint,
-                          in_quotes(endpoint.name) +
-                              " takes only TLS, and the exporter uses none: " + loss_of(client.use),
-                          std::string(is_grpc ? "remove insecure: true" : "write https://") +
-                              ", and name the certificate's authority in tls.ca_file");
-  return failing_client(
+    return failing_client_diagnostic(
+        code::manifest_client_tls, endpoint,
+        in_quotes(endpoint.name) +
+            " takes only TLS, and the exporter uses none: " + describe_consequence(client.use),
+        std::string(is_grpc ? "remove insecure: true" : "write https://") +
+            ", and name the certificate's authority in tls.ca_file");
+  return failing_client_diagnostic(
       code::manifest_client_tls, endpoint,
       "the exporter starts TLS, and " + in_quotes(endpoint.name) +
-          " has none: " + loss_of(client.use),
+          " has none: " + describe_consequence(client.use),
       is_grpc ? "give the exporter only tls: {insecure: true}, and no https://" : "write http://");
 }
 
@@ -147,16 +155,16 @@ Mismatch check_write_receiver(const Link& link, const ServiceEndpoint& endpoint)
       endpoint.receiver.how_to_enable);
 }
 
-// Prometheus redirects a path that has a slash at its end.
+// A trailing slash in the path is accepted, because Prometheus redirects it.
 Mismatch check_write_path(const Link& link, const ServiceEndpoint& endpoint) {
   const std::string& path = link.reference.path;
   if (link.reference.use != AddressUse::remote_write ||
       path.find_first_of("${") != std::string::npos)
     return {};
-  const auto is_right = [&](const char* right) {
-    return endpoint.receiver.has_prefix ? path.ends_with(right) : path == right;
+  const auto matches_path = [&](const char* expected) {
+    return endpoint.receiver.has_prefix ? path.ends_with(expected) : path == expected;
   };
-  if (is_right("/api/v1/write") || is_right("/api/v1/write/")) return {};
+  if (matches_path("/api/v1/write") || matches_path("/api/v1/write/")) return {};
   return diagnostic(
       code::manifest_remote_write, {},
       "Prometheus " + in_quotes(endpoint.name) + " takes no writes at this path: no metric arrives",
@@ -167,7 +175,7 @@ Mismatch check_write_path(const Link& link, const ServiceEndpoint& endpoint) {
 Mismatch check_headless(const Link& link, const ServiceEndpoint& endpoint) {
   const AddressUse use = link.reference.use;
   std::int64_t pods = 0;
-  for (const ServiceEndpoint& one : link.endpoints) pods += one.pods;
+  for (const ServiceEndpoint& candidate : link.endpoints) pods += candidate.pods;
   if ((use != AddressUse::frontends && use != AddressUse::members) ||
       endpoint.kind >= ServiceEndpoint::Kind::headless || pods < 2)
     return {};
@@ -191,25 +199,27 @@ Mismatch check_ring(const Link& link, const ServiceEndpoint& other) {
                     "out cluster_label_verification_disabled: true");
 }
 
-// An address has one finding of a code, but a remote write may need both the flag and the path.
-std::string subject_of(const Diagnostic& what) {
-  return what.code == code::manifest_remote_write.code ? what.message : std::string(what.code);
+// Returns the key by which the findings about one address are deduplicated. That is the code,
+// except for a remote write, which can have both a missing flag and a wrong path.
+std::string deduplication_key(const Diagnostic& diagnostic) {
+  return diagnostic.code == code::manifest_remote_write.code ? diagnostic.message
+                                                             : std::string(diagnostic.code);
 }
 
 }  // namespace
 
 std::vector<Diagnostic> find_link_mismatches(const Link& link) {
-  std::vector<Diagnostic> all;
-  for (const auto rule : {check_name, check_port, check_tenant, check_tls, check_write_receiver,
-                          check_write_path, check_headless, check_ring}) {
-    const auto holds = [&](const ServiceEndpoint& endpoint) {
+  std::vector<Diagnostic> mismatches;
+  for (const auto rule : {check_service_name, check_port, check_tenant, check_tls,
+                          check_write_receiver, check_write_path, check_headless, check_ring}) {
+    const auto violates_rule = [&](const ServiceEndpoint& endpoint) {
       const bool exists = endpoint.suggested_service.empty();
-      return endpoint.is_known && exists != (rule == check_name) && rule(link, endpoint);
+      return endpoint.is_known && exists != (rule == check_service_name) && rule(link, endpoint);
     };
-    if (std::ranges::all_of(link.endpoints, holds))
-      all.push_back(rule(link, link.endpoints.front()).value_or(Diagnostic()));
+    if (std::ranges::all_of(link.endpoints, violates_rule))
+      mismatches.push_back(rule(link, link.endpoints.front()).value_or(Diagnostic()));
   }
-  return all;
+  return mismatches;
 }
 
 CheckResult make_file_result(const Place& place, const std::string& namespace_name) {
@@ -225,17 +235,18 @@ CheckResult make_file_result(const Place& place, const std::string& namespace_na
 
 void judge_links(std::span<const Link> links, const std::string& namespace_name,
                  const policy::FindingCollector& collector, CheckReport& report) {
-  std::set<std::tuple<std::string, Position, std::string>> said;  // overlays share their base
+  // Several overlays can share a base file, and so repeat its links.
+  std::set<std::tuple<std::string, Position, std::string>> seen;
   for (const Link& link : links) {
     const auto& [file, line, unused] = link.reference.place;
     const Position position{line, std::max(link.reference.column, 1U)};
     CheckResult result = make_file_result(link.reference.place, namespace_name);
-    for (Diagnostic& what : find_link_mismatches(link)) {
-      if (!said.emplace(file, position, subject_of(what)).second) continue;
-      what.position = position;
-      what.offending_value =
+    for (Diagnostic& diagnostic : find_link_mismatches(link)) {
+      if (!seen.emplace(file, position, deduplication_key(diagnostic)).second) continue;
+      diagnostic.position = position;
+      diagnostic.offending_value =
           link.reference.name + ':' + std::to_string(link.reference.port) + link.reference.path;
-      collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(what)},
+      collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(diagnostic)},
                      .in_file = position,
                      .installations = {link.endpoints.front().place.text()}},
                     result);

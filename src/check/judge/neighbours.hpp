@@ -1,4 +1,5 @@
-// Judges how installations fit their clients, their Services, Prometheus and other rings.
+// Checks that installations are compatible with their clients, their Services, Prometheus and other
+// memberlist rings.
 #pragma once
 
 #include <span>
@@ -12,14 +13,15 @@
 
 namespace tempo_admission::check {
 
-// What is wrong with every endpoint of the link. The findings have no position.
+// Returns the problems that apply to every endpoint of the link. They have no position.
 [[nodiscard]] std::vector<Diagnostic> find_link_mismatches(const discovery::Link& link);
 
-// For findings that belong to no checked object.
+// Returns an empty result at `place`, for findings that do not belong to a checked object.
 [[nodiscard]] CheckResult make_file_result(const Place& place, const std::string& namespace_name);
 
-// Adds a result for each place with a finding. None has an excerpt or repeats an address, because
-// credentials are written there. `namespace_name` is the default.
+// Checks the links, and adds a result for each location with a finding. The findings have no
+// excerpt and do not quote the address, because it may contain credentials. `namespace_name` is the
+// namespace given to the results.
 void judge_links(std::span<const discovery::Link> links, const std::string& namespace_name,
                  const policy::FindingCollector& collector, CheckReport& report);
 

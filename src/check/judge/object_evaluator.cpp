@@ -46,8 +46,9 @@ using Json = nlohmann::json;
 
 using Patch = std::vector<kube::PatchOp>;
 
-// The object or the review as the next phase sees it.
-Result<std::string> patched(const Subject& subject, const std::string& json, const Patch& patch) {
+// Returns the JSON of the object or the AdmissionReview after applying `patch`.
+Result<std::string> apply_patch_to_json(const Subject& subject, const std::string& json,
+                                        const Patch& patch) {
   if (patch.empty()) return json;
   if (const auto* creation = std::get_if<Creation>(&subject.asked))
     return with_annotations(*creation, annotations_in(patch));
@@ -61,21 +62,21 @@ Result<std::string> patched(const Subject& subject, const std::string& json, con
   return dump(body);
 }
 
-bool holds_files(const kube::AdmissionRequest& request) {
+bool is_config_map_or_secret(const kube::AdmissionRequest& request) {
   return request.is_core("ConfigMap") || request.is_core("Secret");
 }
 
 InputResult empty_result(const CheckInput& input, const kube::AdmissionRequest& request) {
-  InputResult checked{.input = &input};
-  checked.result.line = input.subject->line;
-  checked.result.written = input.subject->written;
-  checked.result.kind = request.kind.kind;
-  checked.result.namespace_name = request.namespace_name;
-  checked.result.name = name_of(request);
-  return checked;
+  InputResult input_result{.input = &input};
+  input_result.result.line = input.subject->line;
+  input_result.result.written = input.subject->written;
+  input_result.result.kind = request.kind.kind;
+  input_result.result.namespace_name = request.namespace_name;
+  input_result.result.name = name_of(request);
+  return input_result;
 }
 
-void describe_verdict(CheckResult& result, const policy::Decision& decision) {
+void copy_tempo_verdict(CheckResult& result, const policy::Decision& decision) {
   if (!decision.tempo_version) return;
   result.tempo_accepts = decision.tempo_accepts;
   result.tempo_runs = decision.tempo_runs;
@@ -87,80 +88,88 @@ void describe_verdict(CheckResult& result, const policy::Decision& decision) {
   result.judged_as = is_fixed ? tempo::exact_name(*decision.tempo_version) : "";
 }
 
-// Null if the result has none, or `annotation` is empty.
-policy::Finding* finding_about_missing(CheckResult& result, const std::string& annotation) {
+// Returns the finding that reports `annotation` as missing. Returns null if there is none, or if
+// `annotation` is empty.
+policy::Finding* find_missing_annotation_finding(CheckResult& result,
+                                                 const std::string& annotation) {
   if (annotation.empty()) return nullptr;
-  for (ReportedFinding& found : result.findings)
-    if (found.finding.missing == annotation) return &found.finding;
+  for (ReportedFinding& reported : result.findings)
+    if (reported.finding.missing == annotation) return &reported.finding;
   return nullptr;
 }
 
-// Returns the `later` findings that add something to the result. A missing annotation that both
-// phases report is said once, as an error if either has one. A denial sends no patch, so what an
-// enforced rule would have added is not the writer's to add.
+// Returns the findings of the `later` phase that should be added to the result. An annotation that
+// both phases report as missing is reported once, as an error if either phase has an error. If the
+// object was denied, no patch was applied, so annotations that an enforced rule would have added
+// are not reported as missing.
 std::vector<policy::Finding> merge_missing_annotations(CheckResult& result,
                                                        std::vector<policy::Finding> later) {
   const bool was_denied = !result.allowed();
-  const auto is_error = [](const policy::Finding& one) {
-    return one.what.severity == Severity::error;
+  const auto is_error = [](const policy::Finding& finding) {
+    return finding.what.severity == Severity::error;
   };
-  std::vector<policy::Finding> rest;
-  rest.reserve(later.size());
-  for (policy::Finding& one : later) {
-    policy::Finding* const earlier = finding_about_missing(result, one.missing);
+  std::vector<policy::Finding> remaining;
+  remaining.reserve(later.size());
+  for (policy::Finding& finding : later) {
+    policy::Finding* const earlier = find_missing_annotation_finding(result, finding.missing);
     const bool would_be_added =
-        was_denied && !one.missing.empty() && one.mode == policy::Mode::enforce;
+        was_denied && !finding.missing.empty() && finding.mode == policy::Mode::enforce;
     if (earlier == nullptr && !would_be_added)
-      rest.push_back(std::move(one));
-    else if (earlier != nullptr && is_error(one) && !is_error(*earlier))
-      *earlier = std::move(one);
+      remaining.push_back(std::move(finding));
+    else if (earlier != nullptr && is_error(finding) && !is_error(*earlier))
+      *earlier = std::move(finding);
   }
-  return rest;
+  return remaining;
 }
 
-// What both phases find about a Service is reported once.
+// Adds the decision's findings to the result, except those that an earlier phase has reported.
 void add_findings(CheckResult& result, policy::Decision decision) {
   decision.findings = merge_missing_annotations(result, std::move(decision.findings));
-  // `known` borrows from these, so they must not move.
+  // `seen` points into the findings, so the vector must not reallocate.
   result.findings.reserve(result.findings.size() + decision.findings.size());
-  std::set<decltype(policy::identity_in_text({}))> known;
-  for (const ReportedFinding& found : result.findings)
-    known.insert(policy::identity_in_text(found.finding));
+  std::set<decltype(policy::identity_in_text({}))> seen;
+  for (const ReportedFinding& reported : result.findings)
+    seen.insert(policy::identity_in_text(reported.finding));
   for (policy::Finding& finding : decision.findings) {
-    // Most come in the order of the text, and need no search.
-    const bool is_behind_all = known.empty() || *known.rbegin() < policy::identity_in_text(finding);
-    if (!is_behind_all && known.contains(policy::identity_in_text(finding))) continue;
+    // Most findings arrive in sorted order, and then need no lookup.
+    const bool sorts_last = seen.empty() || *seen.rbegin() < policy::identity_in_text(finding);
+    if (!sorts_last && seen.contains(policy::identity_in_text(finding))) continue;
     result.findings.push_back({std::move(finding)});
-    known.insert(known.end(), policy::identity_in_text(result.findings.back().finding));
+    seen.insert(seen.end(), policy::identity_in_text(result.findings.back().finding));
   }
-  for (policy::SuppressedFinding& one : decision.suppressed) {
+  for (policy::SuppressedFinding& suppressed : decision.suppressed) {
     const auto is_same = [&](const SuppressedReport& other) {
       return policy::identity_in_text(other.reported.finding) ==
-             policy::identity_in_text(one.finding);
+             policy::identity_in_text(suppressed.finding);
     };
     if (std::ranges::none_of(result.suppressed, is_same))
-      result.suppressed.push_back({{std::move(one.finding)}, one.reason});
+      result.suppressed.push_back({{std::move(suppressed.finding)}, suppressed.reason});
   }
   result.suppressed_count = std::max(result.suppressed.size(), decision.suppressed_count);
 }
 
-void keep_texts(const kube::Object& object, InputResult& checked) {
-  const auto keep = [&](const std::string& key) {
-    if (!key.empty()) checked.texts.try_emplace(key, object.data().find(key).value_or(""));
+void store_contents_with_findings(const kube::Object& object, InputResult& input_result) {
+  const auto store = [&](const std::string& key) {
+    if (!key.empty()) input_result.texts.try_emplace(key, object.data().find(key).value_or(""));
   };
-  for (const ReportedFinding& found : checked.result.findings) keep(found.finding.key);
-  for (const SuppressedReport& one : checked.result.suppressed) keep(one.reported.finding.key);
+  for (const ReportedFinding& reported : input_result.result.findings) store(reported.finding.key);
+  for (const SuppressedReport& suppressed : input_result.result.suppressed)
+    store(suppressed.reported.finding.key);
 }
 
-// An overlay has another text for these keys, so nothing is said about the ones here.
-void forget_replaced(const std::set<std::string>& replaced, policy::Decision& decision) {
-  const auto is_replaced = [&](const policy::Finding& one) { return replaced.contains(one.key); };
+// Drops the findings about keys whose contents an overlay replaces, and with them the verdict.
+void drop_findings_on_replaced_keys(const std::set<std::string>& replaced,
+                                    policy::Decision& decision) {
+  const auto is_replaced = [&](const policy::Finding& finding) {
+    return replaced.contains(finding.key);
+  };
   if (std::erase_if(decision.findings, is_replaced) == 0) return;
   decision.tempo_version.reset();
 }
 
-UpgradeStart start_of(const CheckOptions& options, const policy::Question& question) {
-  if (!holds_files(question.request)) return {};
+UpgradeStart upgrade_start_for_object(const CheckOptions& options,
+                                      const policy::Question& question) {
+  if (!is_config_map_or_secret(question.request)) return {};
   const auto label = question.request.object.labels().find(kube::version_label);
   return find_upgrade_start(
       options, {question.setup.image_tag, label.value_or(question.setup.version_label)});
@@ -171,15 +180,15 @@ bool lacks_namespace(const CheckInput& input) {
   return creation != nullptr && creation->lacked_namespace && input.namespace_name.empty();
 }
 
-bool makes_endpoints(const Creation* creation) {
+bool is_service_or_service_monitor(const Creation* creation) {
   return creation != nullptr && is_one_of(creation->kind, {"Service", "ServiceMonitor"});
 }
 
 }  // namespace
 
 void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& question,
-                               std::optional<InputResult>& checked) {
-  UpgradeStart start = start_of(options_, question);
+                               std::optional<InputResult>& input_result) {
+  UpgradeStart start = upgrade_start_for_object(options_, question);
   policy::Terms terms = question.terms;
   const bool is_admission_review = std::holds_alternative<std::string>(input.subject->asked);
   if (is_admission_review) terms.asker = policy::Asker::api_server;
@@ -187,32 +196,33 @@ void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& 
   terms.assumes_namespace = lacks_namespace(input) && !options_.has_explicit_namespace();
   kube::AdmissionRequest request = question.request;
   if (!input.namespace_name.empty()) request.namespace_name = input.namespace_name;
-  const policy::Question asked{.request = request,
-                               .phase = question.phase,
-                               .now = options_.now,
-                               .setup = question.setup,
-                               .holder = input.holder,
-                               .terms = terms};
-  policy::Decision decision = policy::decide(policy_, asked);
+  const policy::Question full_question{.request = request,
+                                       .phase = question.phase,
+                                       .now = options_.now,
+                                       .setup = question.setup,
+                                       .holder = input.holder,
+                                       .terms = terms};
+  policy::Decision decision = policy::decide(policy_, full_question);
   if (decision.rules.empty()) return;
-  forget_replaced(input.replaced, decision);
-  if (!checked) {
-    checked = empty_result(input, question.request);
-    if (input.subject->is_object()) checked->result.keys = policy::judged_keys(policy_, asked);
-    checked->result.mounted_keys = input.holder.keys;
-    checked->result.upgraded_from = start.version;
-    checked->result.older_release = std::move(start.older_release);
+  drop_findings_on_replaced_keys(input.replaced, decision);
+  if (!input_result) {
+    input_result = empty_result(input, question.request);
+    if (input.subject->is_object())
+      input_result->result.keys = policy::judged_keys(policy_, full_question);
+    input_result->result.mounted_keys = input.holder.keys;
+    input_result->result.upgraded_from = start.version;
+    input_result->result.older_release = std::move(start.older_release);
   }
-  if (request.object.present()) describe_verdict(checked->result, decision);
-  // The only patch of a ConfigMap is the webhook's own record of the change.
-  if (checked->result.patch.empty() && !holds_files(request))
-    checked->result.patch = decision.patch;
-  if (checked->would_patch.empty()) checked->would_patch = decision.would_patch;
-  add_findings(checked->result, std::move(decision));
-  keep_texts(request.object, *checked);
+  if (request.object.present()) copy_tempo_verdict(input_result->result, decision);
+  // A ConfigMap's patch only adds the webhook's own record of the change, so it is not reported.
+  if (input_result->result.patch.empty() && !is_config_map_or_secret(request))
+    input_result->result.patch = decision.patch;
+  if (input_result->would_patch.empty()) input_result->would_patch = decision.would_patch;
+  add_findings(input_result->result, std::move(decision));
+  store_contents_with_findings(request.object, *input_result);
 }
 
-// A copy repeats an object of the same render, which is judged in its place.
+// Returns true if the object only duplicates another rendered object, which is checked instead.
 bool ObjectEvaluator::is_rendered_copy(const CheckInput& input,
                                        const kube::AdmissionRequest& request) const {
   return std::holds_alternative<Creation>(input.subject->asked) &&
@@ -223,7 +233,7 @@ Result<std::optional<InputResult>> ObjectEvaluator::evaluate_object(const CheckI
                                                                     RenderedObjects& stored) {
   const auto* creation = std::get_if<Creation>(&input.subject->asked);
   std::string json = creation ? creation->object : std::get<std::string>(input.subject->asked);
-  std::optional<InputResult> checked;
+  std::optional<InputResult> input_result;
   for (const kube::Phase phase : {kube::Phase::mutate, kube::Phase::validate}) {
     if (phase != options_.phase.value_or(phase)) continue;
     const auto request = creation ? reader_.read(*creation, json) : reader_.read_review(json);
@@ -231,15 +241,16 @@ Result<std::optional<InputResult>> ObjectEvaluator::evaluate_object(const CheckI
     if (is_rendered_copy(input, *request)) break;
     evaluate(input,
              {.request = *request, .phase = phase, .setup = input.setup, .terms = options_.tempo},
-             checked);
-    // Files are judged the same way in both phases.
-    if (holds_files(*request) || phase == kube::Phase::validate) break;
-    auto next = patched(*input.subject, json, checked ? checked->result.patch : Patch());
+             input_result);
+    // Both phases check a ConfigMap or Secret in the same way, so one phase is enough.
+    if (is_config_map_or_secret(*request) || phase == kube::Phase::validate) break;
+    auto next = apply_patch_to_json(*input.subject, json,
+                                    input_result ? input_result->result.patch : Patch());
     if (!next) return tl::unexpected(next.error());
     json = *std::move(next);
   }
-  if (makes_endpoints(creation)) stored.add(std::move(json));
-  return checked;
+  if (is_service_or_service_monitor(creation)) stored.add(std::move(json));
+  return input_result;
 }
 
 Result<InputResult> ObjectEvaluator::evaluate_file(const CheckInput& input, std::string_view text,
@@ -249,22 +260,22 @@ Result<InputResult> ObjectEvaluator::evaluate_file(const CheckInput& input, std:
   const auto request = reader_.read(creation, creation.object);
   if (!request) return tl::unexpected(request.error());
   policy::Terms terms = options_.tempo;
-  // The caller selects among the findings of a tempo.yaml, so it needs them all.
+  // The caller filters the findings of a tempo.yaml, so they must not be capped here.
   if (std::get<LooseFile>(subject.asked).format == policy::TextFormat::config &&
       !options_.is_review())
     terms.max_findings = tempo::no_findings_cap;
-  std::optional<InputResult> checked;
-  evaluate(input, {.request = *request, .setup = setup, .terms = terms}, checked);
-  return std::move(checked).value_or(empty_result(input, *request));
+  std::optional<InputResult> input_result;
+  evaluate(input, {.request = *request, .setup = setup, .terms = terms}, input_result);
+  return std::move(input_result).value_or(empty_result(input, *request));
 }
 
 std::optional<InputResult> ObjectEvaluator::result_without_rules(const CheckInput& input) {
   const auto request = reader_.read(*input.subject);
   if (!request) return std::nullopt;
-  const bool may_be_tempos = discovery::says_tempo(request->name) ||
-                             discovery::says_tempo(request->kind.group) ||
-                             is_labelled_tempo(request->object);
-  if (options_.is_search && !may_be_tempos) return std::nullopt;
+  const bool may_belong_to_tempo = discovery::says_tempo(request->name) ||
+                                   discovery::says_tempo(request->kind.group) ||
+                                   is_labelled_tempo(request->object);
+  if (options_.is_search && !may_belong_to_tempo) return std::nullopt;
   return empty_result(input, *request);
 }
 

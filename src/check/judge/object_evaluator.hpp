@@ -1,4 +1,4 @@
-// Asks decide(), the function that the server calls, about one input.
+// Evaluates one input with decide(), the same function that the webhook calls.
 #pragma once
 
 #include <optional>
@@ -16,30 +16,32 @@
 
 namespace tempo_admission::check {
 
-// Borrows the policy and the options. Not thread-safe. Its errors say why the server would not
-// answer 200.
+// `policy` and `options` must outlive the evaluator. Not thread-safe. A returned error explains why
+// the webhook would not answer with HTTP 200.
 class ObjectEvaluator {
  public:
   ObjectEvaluator(const policy::Policy& policy, const CheckOptions& options)
       : policy_(policy), options_(options) {}
 
-  // As an API server does: mutate, apply the patch, validate. nullopt if no rule selects the
-  // object. A Service or ServiceMonitor is added to `stored` as it would be stored.
+  // Evaluates an object as an API server does: it mutates, applies the patch, and validates.
+  // Returns nullopt if no rule selects the object. A Service or ServiceMonitor is added to `stored`
+  // with the patch applied.
   [[nodiscard]] Result<std::optional<InputResult>> evaluate_object(const CheckInput& input,
                                                                    RenderedObjects& stored);
 
-  // About the ConfigMap that would hold the input's file, with this text, for this setup.
+  // Evaluates a placeholder ConfigMap that holds `text` as the input's file, under `setup`.
   [[nodiscard]] Result<InputResult> evaluate_file(const CheckInput& input, std::string_view text,
                                                   const policy::Setup& setup);
 
-  // The result for an object that no rule selects; nullopt if a search has no use for it.
+  // Returns an empty result for an object that no rule selects. Returns nullopt if the object
+  // cannot be read, or if a search found it and it seems unrelated to Tempo.
   [[nodiscard]] std::optional<InputResult> result_without_rules(const CheckInput& input);
 
  private:
   [[nodiscard]] bool is_rendered_copy(const CheckInput& input,
                                       const kube::AdmissionRequest& request) const;
   void evaluate(const CheckInput& input, const policy::Question& question,
-                std::optional<InputResult>& checked);
+                std::optional<InputResult>& input_result);
 
   const policy::Policy& policy_;
   const CheckOptions& options_;

@@ -13,16 +13,16 @@
 namespace tempo_admission::check {
 namespace {
 
-// The plain or quoted scalar with which the line starts. It is empty for a key, which the path of
-// the finding names. Lines are searched instead of a tree, because the text may be invalid.
+// Returns the plain or quoted scalar at the start of `line`. Returns "" for a key, since the
+// finding's path already has it. It works on the raw line, because the YAML may be invalid.
 std::string_view leading_scalar(std::string_view line) {
   constexpr std::size_t max_bytes = 256;
   line = line.substr(0, max_bytes);
   const bool is_quoted = line.starts_with('"') || line.starts_with('\'');
   if (is_quoted) {
     const std::string_view inside = line.substr(1, line.find(line.front(), 1) - 1);
-    const std::size_t behind = inside.size() + 2;
-    return behind < line.size() && line[behind] == ':' ? std::string_view() : inside;
+    const std::size_t end = inside.size() + 2;
+    return end < line.size() && line[end] == ':' ? std::string_view() : inside;
   }
   line = line.substr(0, line.find(" #"));
   line = without_blanks_around(line.substr(0, line.find_first_of(",]}")));
@@ -32,14 +32,15 @@ std::string_view leading_scalar(std::string_view line) {
 
 }  // namespace
 
-void fill_offending_values(InputResult& checked) {
+void fill_offending_values(InputResult& input_result) {
   std::map<std::string, LineIndex> texts;  // by key
-  for (ReportedFinding& found : checked.result.findings) {
-    const std::string& key = found.finding.key;
-    Diagnostic& what = found.finding.what;
-    if (key.empty() || !what.position.known() || !what.offending_value.empty()) continue;
-    const LineIndex& lines = texts.try_emplace(key, checked.texts[key]).first->second;
-    what.offending_value = leading_scalar(lines.rest_of_line(what.position));
+  for (ReportedFinding& reported : input_result.result.findings) {
+    const std::string& key = reported.finding.key;
+    Diagnostic& diagnostic = reported.finding.what;
+    if (key.empty() || !diagnostic.position.known() || !diagnostic.offending_value.empty())
+      continue;
+    const LineIndex& lines = texts.try_emplace(key, input_result.texts[key]).first->second;
+    diagnostic.offending_value = leading_scalar(lines.rest_of_line(diagnostic.position));
   }
 }
 

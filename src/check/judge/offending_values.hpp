@@ -1,11 +1,11 @@
-// Notes in findings which value they are about.
+// Records in each finding the value that it is about.
 #pragma once
 
 #include "check/judge/unplaced_results.hpp"
 
 namespace tempo_admission::check {
 
-// Gives each finding without an offending value the scalar at its position, if there is one.
-void fill_offending_values(InputResult& checked);
+// Sets each empty `offending_value` to the scalar at the finding's position, if there is one.
+void fill_offending_values(InputResult& input_result);
 
 }  // namespace tempo_admission::check

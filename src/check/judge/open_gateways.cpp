@@ -32,32 +32,34 @@ namespace {
 
 constexpr const char* nginx_key = "nginx.conf";
 
-// The file may include the other keys, so they follow it. Empty if the ConfigMap has no such file.
+// Returns nginx.conf followed by the contents of all other keys, which it may include. Returns ""
+// if the ConfigMap has no nginx.conf.
 std::string nginx_config_of(const kube::Object& config_map) {
-  const auto own = config_map.data().find(nginx_key);
-  if (!own) return {};
-  std::string config(*own);
+  const auto main_file = config_map.data().find(nginx_key);
+  if (!main_file) return {};
+  std::string config(*main_file);
   for (const auto& [key, text] : config_map.data().entries())
     if (key != nginx_key) config.append("\n").append(text.string_or_empty());
   return config;
 }
 
-// Most objects need not be parsed.
-const Creation* creation_that_says(const Subject& subject, std::string_view word) {
+// Returns the subject's `Creation` if its JSON contains `word`, and otherwise null. This cheap test
+// avoids parsing most objects.
+const Creation* creation_containing_text(const Subject& subject, std::string_view word) {
   const auto* const creation = std::get_if<Creation>(&subject.asked);
   return creation != nullptr && creation->object.find(word) != std::string::npos ? creation
                                                                                  : nullptr;
 }
 
-policy::Finding finding_of(Diagnostic what, std::string key) {
+policy::Finding make_gateway_finding(Diagnostic diagnostic, std::string key) {
   return {.rule = "check",
           .mode = policy::Mode::enforce,
           .key = std::move(key),
-          .what = std::move(what)};
+          .what = std::move(diagnostic)};
 }
 
-// Whether the configuration has the name of one of its Services as a host.
-bool is_named_in(const std::string& config, const ResolvedInstallation& tempo) {
+// Returns true if the nginx configuration uses one of the installation's Services as a host.
+bool refers_to_tempo(const std::string& config, const ResolvedInstallation& tempo) {
   return std::ranges::any_of(
       tempo.installation.exposed.endpoints, [&](const discovery::ServiceEndpoint& endpoint) {
         return std::ranges::any_of(std::string_view(" /\""), [&](char before) {
@@ -67,13 +69,13 @@ bool is_named_in(const std::string& config, const ResolvedInstallation& tempo) {
       });
 }
 
-// Leaves those with the trait, unless none has it.
-void prefer(std::vector<const ResolvedInstallation*>& tempos, const auto& has_trait) {
-  if (std::ranges::any_of(tempos, has_trait))
-    std::erase_if(tempos, [&](const ResolvedInstallation* one) { return !has_trait(one); });
+// Removes the installations that do not satisfy `predicate`, unless that would remove all of them.
+void keep_matching_if_any(std::vector<const ResolvedInstallation*>& tempos, const auto& predicate) {
+  if (std::ranges::any_of(tempos, predicate))
+    std::erase_if(tempos, [&](const ResolvedInstallation* tempo) { return !predicate(tempo); });
 }
 
-Diagnostic without_multitenancy(const std::string& missing) {
+Diagnostic no_multitenancy_diagnostic(const std::string& missing) {
   const std::string hint =
       "set 'multitenancy_enabled: true' in tempo.yaml; the Helm value multitenancyEnabled does "
       "that only in the chart's default tempo.yaml";
@@ -82,13 +84,13 @@ Diagnostic without_multitenancy(const std::string& missing) {
                       "every token reads every tenant: the Tempo behind this gateway has no "
                       "multitenancy",
                       hint);
-  Diagnostic what = diagnostic(
+  Diagnostic problem = diagnostic(
       code::manifest_open_gateway, {},
       "every token reads every tenant unless Tempo has multitenancy, which is not known: " +
           missing,
       hint + "; or pass -multitenancy.enabled=true to every component");
-  what.severity = Severity::warning;
-  return what;
+  problem.severity = Severity::warning;
+  return problem;
 }
 
 }  // namespace
@@ -112,7 +114,8 @@ OpenGateways::OpenGateways(const policy::Policy& policy, const CheckOptions& opt
                            const ResolvedInputs& resolved)
     : policy_(policy), options_(options), resolved_(resolved) {
   for (const Subject& subject : resolved.subjects) {
-    const Creation* const creation = creation_that_says(subject, helm::tokens_password_secret);
+    const Creation* const creation =
+        creation_containing_text(subject, helm::tokens_password_secret);
     if (creation == nullptr) continue;
     kube::JsonReader reader;
     const kube::Object workload(reader.read({creation->object, 0}).value_or(kube::JsonValue()));
@@ -125,22 +128,22 @@ GatewayFindings OpenGateways::check(const Subject& subject, const InputGroup& gr
   if (subject.made.empty() || subject.made.front().kind != helm::TenantFile::Kind::gateway)
     return check_config_map(subject);
   const helm::TenantFile& gateway = subject.made.front();
-  Tempos behind = find_upstream_tempos(gateway.text);
-  std::erase_if(behind, [&](const ResolvedInstallation* one) {
+  Tempos upstreams = find_upstream_tempos(gateway.text);
+  std::erase_if(upstreams, [&](const ResolvedInstallation* tempo) {
     return !group.installations.empty() &&
-           one->installation.place != group.installations.front()->place;
+           tempo->installation.place != group.installations.front()->place;
   });
-  GatewayFindings found;
-  for (Diagnostic& what : check_multitenancy(behind)) {
-    what.position = gateway.position;
-    if (!gateway.is_whole) what.severity = Severity::warning;
-    found.findings.push_back(finding_of(std::move(what), {}));
+  GatewayFindings result;
+  for (Diagnostic& diagnostic : check_multitenancy(upstreams)) {
+    diagnostic.position = gateway.position;
+    if (!gateway.is_whole) diagnostic.severity = Severity::warning;
+    result.findings.push_back(make_gateway_finding(std::move(diagnostic), {}));
   }
-  return found;
+  return result;
 }
 
 GatewayFindings OpenGateways::check_config_map(const Subject& subject) {
-  const Creation* const creation = creation_that_says(subject, nginx_key);
+  const Creation* const creation = creation_containing_text(subject, nginx_key);
   if (creation == nullptr || creation->kind != "ConfigMap") return {};
   kube::JsonReader reader;
   const kube::Object object(reader.read({creation->object, 0}).value_or(kube::JsonValue()));
@@ -150,48 +153,55 @@ GatewayFindings OpenGateways::check_config_map(const Subject& subject) {
   const auto passwords = has_tokens ? helm::Passwords::declared_tokens : helm::Passwords::unknown;
   if (!object.data().contains(nginx_key) || !helm::is_token_gateway(config, passwords)) return {};
 
-  Tempos behind = find_upstream_tempos(config);
-  std::erase_if(behind, [&](const ResolvedInstallation* one) {
-    const std::string space = one->namespace_name();
-    return !space.empty() && space != creation->namespace_name;
+  Tempos upstreams = find_upstream_tempos(config);
+  std::erase_if(upstreams, [&](const ResolvedInstallation* tempo) {
+    const std::string namespace_name = tempo->namespace_name();
+    return !namespace_name.empty() && namespace_name != creation->namespace_name;
   });
-  prefer(behind, [&](const ResolvedInstallation* one) { return is_named_in(config, *one); });
-  GatewayFindings found{.texts = {{nginx_key, config}}};
-  for (const Diagnostics& some : {helm::check_gateway(config), check_multitenancy(behind)})
-    for (const Diagnostic& what : some) found.findings.push_back(finding_of(what, nginx_key));
-  return found;
+  keep_matching_if_any(upstreams, [&](const ResolvedInstallation* tempo) {
+    return refers_to_tempo(config, *tempo);
+  });
+  GatewayFindings result{.texts = {{nginx_key, config}}};
+  for (const Diagnostics& diagnostics :
+       {helm::check_gateway(config), check_multitenancy(upstreams)})
+    for (const Diagnostic& diagnostic : diagnostics)
+      result.findings.push_back(make_gateway_finding(diagnostic, nginx_key));
+  return result;
 }
 
-// All that the gateway may lead to; tenants without containers or a tempo.yaml are no Tempo. A
-// gateway without the rules is open whatever is behind it, so it gets none.
+// Returns every installation that the gateway may forward to, which must have containers or a
+// tempo.yaml. Returns none for a gateway without our rules, because that is open in any case.
 OpenGateways::Tempos OpenGateways::find_upstream_tempos(const std::string& nginx_config) {
   if (!helm::has_gateway_rules(nginx_config)) return {};
   if (!tempos_) {
     std::vector<ResolvedInstallation> parts = collect_installation_parts(policy_, resolved_);
-    // Containers are known even if none of their files is.
-    for (const discovery::Installation* one : options_.installations)
-      if (!one->readers.empty()) parts.push_back({*one});
+    // Include the installations whose containers are known although none of their files is.
+    for (const discovery::Installation* installation : options_.installations)
+      if (!installation->readers.empty()) parts.push_back({*installation});
     tempos_ = join_parts(policy_, options_.tempo, std::move(parts)).tempos;
   }
-  Tempos all;
-  for (const ResolvedInstallation& one : *tempos_)
-    if (!one.installation.readers.empty() || one.setup.text(policy::TextFormat::config) != nullptr)
-      all.push_back(&one);
-  return all;
+  Tempos upstreams;
+  for (const ResolvedInstallation& resolved : *tempos_)
+    if (!resolved.installation.readers.empty() ||
+        resolved.setup.text(policy::TextFormat::config) != nullptr)
+      upstreams.push_back(&resolved);
+  return upstreams;
 }
 
-// The gateway may lead to any of them, so it is an error only if all lack multitenancy.
-Diagnostics OpenGateways::check_multitenancy(const Tempos& behind) const {
+// The gateway may forward to any of `upstreams`, so the finding is an error only if all of them
+// lack multitenancy.
+Diagnostics OpenGateways::check_multitenancy(const Tempos& upstreams) const {
   std::optional<std::string> missing;
-  bool has_any = false;
-  for (const ResolvedInstallation* one : behind) {
+  bool any_is_multitenant = false;
+  for (const ResolvedInstallation* tempo : upstreams) {
     const auto tenancy =
-        policy::multitenancy_of(policy_, setup_with_version(policy_, options_.tempo, *one));
-    has_any |= tenancy.is_on;
+        policy::multitenancy_of(policy_, setup_with_version(policy_, options_.tempo, *tempo));
+    any_is_multitenant |= tenancy.is_on;
     if (!tenancy.is_on && missing.value_or("").empty()) missing = tenancy.missing;
   }
   if (!missing) return {};
-  return {without_multitenancy(has_any ? "the gateway may lead to several Tempos" : *missing)};
+  return {no_multitenancy_diagnostic(any_is_multitenant ? "the gateway may lead to several Tempos"
+                                                        : *missing)};
 }
 
 }  // namespace tempo_admission::check

@@ -1,6 +1,7 @@
-// Gateways that take the declared tokens and do not keep tenants apart: they lack our rules, have a
-// line that goes around them, or lead to a Tempo without multitenancy. The webhook cannot see this,
-// because a ConfigMap says neither which passwords its pods mount nor how Tempo runs.
+// Finds gateways that accept the declared tokens but do not isolate tenants: they lack our nginx
+// rules, have a directive that bypasses them, or forward to a Tempo without multitenancy. The
+// webhook cannot detect this, because a ConfigMap shows neither which passwords its pods mount nor
+// how Tempo is configured.
 #pragma once
 
 #include <map>
@@ -20,26 +21,26 @@
 
 namespace tempo_admission::check {
 
-// The ConfigMaps that a workload mounts beside the passwords of declared tokens; none without
-// those.
+// Returns the ConfigMaps that a workload mounts if it also mounts the Secret with the passwords of
+// the declared tokens. Otherwise returns an empty list.
 [[nodiscard]] std::vector<std::string> config_maps_mounted_with_tokens(
     const kube::Object& workload);
-// Whether a ConfigMap shows by itself that it is the configuration of a gateway of ours.
+// Returns true if the ConfigMap's contents alone show that it configures a token gateway.
 [[nodiscard]] bool is_token_gateway(const kube::Object& config_map);
 
 struct GatewayFindings {
   std::vector<policy::Finding> findings = {};
-  std::map<std::string, std::string> texts = {};  // by the key that the findings name
+  std::map<std::string, std::string> texts = {};  // the contents of each key with findings
 };
 
-// Borrows all that it is given. Not thread-safe.
+// The constructor's arguments must outlive this object. Not thread-safe.
 class OpenGateways {
  public:
   OpenGateways(const policy::Policy& policy, const CheckOptions& options,
                const ResolvedInputs& resolved);
 
-  // None unless the subject is a gateway of ours. Of one in Helm values, the findings about its own
-  // lines are left out, because the subject has them.
+  // Returns no findings unless the subject is a token gateway. For a gateway in Helm values, it
+  // checks only multitenancy, because `subject` already has the findings about its nginx.conf.
   [[nodiscard]] GatewayFindings check(const Subject& subject, const InputGroup& group);
 
  private:
@@ -47,13 +48,13 @@ class OpenGateways {
 
   [[nodiscard]] GatewayFindings check_config_map(const Subject& subject);
   [[nodiscard]] Tempos find_upstream_tempos(const std::string& nginx_config);
-  [[nodiscard]] Diagnostics check_multitenancy(const Tempos& behind) const;
+  [[nodiscard]] Diagnostics check_multitenancy(const Tempos& upstreams) const;
 
   const policy::Policy& policy_;
   const CheckOptions& options_;
   const ResolvedInputs& resolved_;
-  std::set<std::pair<std::string, std::string>> config_maps_with_tokens_;  // namespaces and names
-  std::optional<std::vector<ResolvedInstallation>> tempos_;  // assembled for the first gateway
+  std::set<std::pair<std::string, std::string>> config_maps_with_tokens_;  // namespace and name
+  std::optional<std::vector<ResolvedInstallation>> tempos_;                // computed on first use
 };
 
 }  // namespace tempo_admission::check

@@ -26,15 +26,16 @@ using discovery::ProvisioningFlaw;
 
 constexpr const char* retry_field = "ingestion.retry_info_enabled";
 
-bool stops_tenant(const TenantLimits& limits, const std::string& tenant) {
+bool has_zero_rate_limit(const TenantLimits& limits, const std::string& tenant) {
   return limits.of(tenant, "ingestion.rate_limit_bytes").value == 0;
 }
 
-// The block repeats the retention, because it replaces the one that these tenants have now.
-std::string offer_to_stop_undeclared(const TenantLimits& limits) {
+// Returns an addition to a hint that shows how to block undeclared tenants, or "" if that does not
+// apply. The suggested entry repeats the retention, because these tenants would otherwise lose it.
+std::string hint_to_block_undeclared(const TenantLimits& limits) {
   const Limit& retention = limits.of("*", "compaction.block_retention");
   if (limits.installation.mounted_limits.empty() || retention.size == 0 ||
-      stops_tenant(limits, "*"))
+      has_zero_rate_limit(limits, "*"))
     return {};
   return "; until then, this stops undeclared tenants: limits: {otherTenants: {\"*\": {ingestion: "
          "{rate_limit_bytes: 0, burst_size_bytes: 0}, compaction: {block_retention: " +
@@ -55,7 +56,7 @@ Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limit
       return diagnostic(
           code::manifest_no_network_policy, {}, "Tempo has no NetworkPolicy" + any_pod,
           "set 'networkPolicy.enabled' to true for tempo-tenants once all clients use the gateway" +
-              offer_to_stop_undeclared(limits));
+              hint_to_block_undeclared(limits));
     case unselected_pods:
       return diagnostic(
           code::manifest_no_network_policy, {}, "no NetworkPolicy selects Tempo's pods" + any_pod,
@@ -79,47 +80,48 @@ Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limit
   return check::unread_limits_diagnostic(flaw.name);
 }
 
-// The cause is one, so one finding names all teams for which it is not suppressed.
-void add_for_teams(const std::vector<std::string>& teams, Diagnostic what,
-                   const policy::FindingCollector& collector, Diagnostics& found) {
+// Adds one copy of `problem` for all of `teams`, because they share its cause. Teams for which it
+// is suppressed get a separate copy.
+void report_for_teams(const std::vector<std::string>& teams, Diagnostic problem,
+                      const policy::FindingCollector& collector, Diagnostics& diagnostics) {
   std::map<bool, std::vector<std::string>> by_suppression;
   for (const std::string& team : teams) {
-    what.tenant_name = team;
-    by_suppression[collector.suppresses(what)].push_back(team);
+    problem.tenant_name = team;
+    by_suppression[collector.suppresses(problem)].push_back(team);
   }
   for (const auto& [is_suppressed, names] : by_suppression) {
-    what.tenant_name = names.front();
-    what.offending_value = joined(names);
-    found.emplace_back(what).message.insert(0, first_few(names, 3) + ": ");
+    problem.tenant_name = names.front();
+    problem.offending_value = joined(names);
+    diagnostics.emplace_back(problem).message.insert(0, first_few(names, 3) + ": ");
   }
 }
 
 void check_teams(const auto& declared, const TenantLimits& limits,
-                 const policy::FindingCollector& collector, Diagnostics& found) {
+                 const policy::FindingCollector& collector, Diagnostics& diagnostics) {
   const bool has_hints = limits.sends_retry_hints && limits.omitted.contains(retry_field);
   std::vector<std::string> stopped;
   std::vector<std::string> without_hint;
   for (const auto& [name, tenant] : declared) {
     if (!tenant.is_active) continue;
-    if (!limits.tenants.contains(name) && stops_tenant(limits, name))
+    if (!limits.tenants.contains(name) && has_zero_rate_limit(limits, name))
       stopped.push_back(name);
     else if (has_hints && !limits.of(name, retry_field).uninherited_default.empty())
       without_hint.push_back(name);
   }
-  add_for_teams(
+  report_for_teams(
       stopped,
       diagnostic(code::manifest_team_without_rate, {},
                  "every span is refused, because a tenant without an entry gets the rate 0",
                  "set a rate and a burst in limits.common; a tenant of the list 'tenants' also "
                  "needs an entry in limits.otherTenants"),
-      collector, found);
-  add_for_teams(
+      collector, diagnostics);
+  report_for_teams(
       without_hint,
       diagnostic(
           code::manifest_no_retry_hint, {},
           "spans above the rate are refused without a retry hint, so clients over gRPC drop them",
           "set 'ingestion.retry_info_enabled' to true in limits.common, or in each tenant's entry"),
-      collector, found);
+      collector, diagnostics);
 }
 
 }  // namespace
@@ -141,28 +143,31 @@ Diagnostic unread_limits_diagnostic(const std::string& config_map) {
 
 std::vector<InstallationFinding> check_provisioning(const policy::Policy& policy,
                                                     const CheckOptions& options,
-                                                    const ResolvedInstallations& all) {
+                                                    const ResolvedInstallations& installations) {
   std::vector<InstallationFinding> findings;
-  std::set<std::string> said;
-  for (const ResolvedInstallation& one : all.tempos) {
-    const discovery::Provisioning& provisioning = one.installation.provisioning;
-    const std::string space = one.namespace_name();
-    if (!provisioning.is_used() || policy::exempts_namespace(policy, space)) continue;
-    const auto add = [&](const Place& place, Diagnostic what) {
-      if (said.insert(place.text() + what.message).second)
-        findings.push_back(
-            {{place.file, place.line, space}, std::move(what), one.installation.place});
+  std::set<std::string> seen;
+  for (const ResolvedInstallation& resolved : installations.tempos) {
+    const discovery::Provisioning& provisioning = resolved.installation.provisioning;
+    const std::string namespace_name = resolved.namespace_name();
+    if (!provisioning.is_used() || policy::exempts_namespace(policy, namespace_name)) continue;
+    const auto add = [&](const Place& place, Diagnostic problem) {
+      if (seen.insert(place.text() + problem.message).second)
+        findings.push_back({{place.file, place.line, namespace_name},
+                            std::move(problem),
+                            resolved.installation.place});
     };
-    const TenantLimits limits = compute_tenant_limits(policy, options.tempo, one);
+    const TenantLimits limits = compute_tenant_limits(policy, options.tempo, resolved);
     for (const ProvisioningFlaw& flaw : provisioning.flaws) {
-      Diagnostic what = describe_flaw(flaw, limits);
-      what.offending_value = flaw.name;
-      add(flaw.place, std::move(what));
+      Diagnostic problem = describe_flaw(flaw, limits);
+      problem.offending_value = flaw.name;
+      add(flaw.place, std::move(problem));
     }
     if (provisioning.declarations.empty()) continue;
-    Diagnostics found;
-    check_teams(declared_tenants(one, all), limits, {policy.model(), options.now, space}, found);
-    for (Diagnostic& what : found) add(provisioning.declarations.front(), std::move(what));
+    Diagnostics diagnostics;
+    check_teams(declared_tenants(resolved, installations), limits,
+                {policy.model(), options.now, namespace_name}, diagnostics);
+    for (Diagnostic& problem : diagnostics)
+      add(provisioning.declarations.front(), std::move(problem));
   }
   return findings;
 }

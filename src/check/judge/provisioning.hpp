@@ -13,20 +13,22 @@
 namespace tempo_admission::check {
 
 struct InstallationFinding {
-  Place place;  // with the namespace of its Tempo
+  Place place;  // where to report it, with the installation's namespace
   Diagnostic what;
+  // The location of the installation that the finding is about.
   Place tempo;
 };
 
-// Each finding is there once, also if several Tempos share its place.
-[[nodiscard]] std::vector<InstallationFinding> check_provisioning(const policy::Policy& policy,
-                                                                  const CheckOptions& options,
-                                                                  const ResolvedInstallations& all);
+// Checks the tokens and limits of all installations. A finding is returned only once, even if
+// several installations share its location.
+[[nodiscard]] std::vector<InstallationFinding> check_provisioning(
+    const policy::Policy& policy, const CheckOptions& options,
+    const ResolvedInstallations& installations);
 
-// For limits that Tempo mounts with subPath.
+// Returns the diagnostic for limits that Tempo mounts with subPath, and so never reloads.
 [[nodiscard]] Diagnostic sub_path_limits_diagnostic(const std::string& config_map);
 
-// For limits in a namespace without a Tempo.
+// Returns the diagnostic for limits that no Tempo installation in their namespace reads.
 [[nodiscard]] Diagnostic unread_limits_diagnostic(const std::string& config_map);
 
 }  // namespace tempo_admission::check

@@ -37,30 +37,30 @@ namespace {
 
 using Mechanism = ScrapeTarget::Mechanism;
 
-std::string title_of_object(const ScrapeObject& one) {
-  return one.kind + ' ' + std::string(one.object.name());
+std::string kind_and_name(const ScrapeObject& object) {
+  return object.kind + ' ' + std::string(object.object.name());
 }
 
-std::string scraper_of(const ScrapeTarget& target) {
+std::string describe_scraper(const ScrapeTarget& target) {
   if (target.mechanism == Mechanism::pod_annotations) return "the pods' annotations";
   return (target.is_by_service_annotations() ? "the annotations of " : "") +
-         title_of_object(*target.source);
+         kind_and_name(*target.source);
 }
 
-// Whether some other pods have no scrape without the source of a target.
+// Whether the object that configures a target is also needed to scrape other pods.
 enum class NeededElsewhere : bool { no, yes };
 
-// Following the advice must end only the scrape by `target`, and leave that by `other`.
-std::string how_to_drop(const ScrapeTarget& target, const ScrapeTarget& other,
-                        const ScrapeObject& owner, NeededElsewhere needed) {
-  const std::string source = title_of_object(*target.source);
+// Returns advice on how to remove the scrape `target` without also removing the scrape `other`.
+std::string hint_to_remove_scrape(const ScrapeTarget& target, const ScrapeTarget& other,
+                                  const ScrapeObject& owner, NeededElsewhere needed) {
+  const std::string source = kind_and_name(*target.source);
   if (target.mechanism == Mechanism::pod_annotations)
     return "remove prometheus.io/scrape from the pods of " + source;
   if (target.is_by_monitor())
     return needed == NeededElsewhere::yes
                ? "narrow the selector of " + source + ", so that it leaves out " +
-                     (target.service != nullptr ? title_of_object(*target.service)
-                                                : "the pods of " + title_of_object(owner))
+                     (target.service != nullptr ? kind_and_name(*target.service)
+                                                : "the pods of " + kind_and_name(owner))
                : "remove " + source + ", or narrow its selector";
   const auto is_from_shared_value = [](const ScrapeTarget& scrape) {
     return scrape.mechanism == Mechanism::service_annotations &&
@@ -76,37 +76,46 @@ std::string how_to_drop(const ScrapeTarget& target, const ScrapeTarget& other,
   return advice + "; without the webhook, do nothing";
 }
 
-// Removing the monitor would end both scrapes.
-Diagnostic second_scrape_by_one_monitor(const ScrapeTarget& kept, const ScrapeTarget& surplus) {
-  const std::string monitor = title_of_object(*kept.source);
+// Describes a duplicate scrape by a single monitor. The hint does not suggest removing the monitor,
+// because that would end both scrapes.
+Diagnostic same_monitor_duplicate_diagnostic(const ScrapeTarget& preferred,
+                                             const ScrapeTarget& surplus) {
+  const std::string monitor = kind_and_name(*preferred.source);
   const std::string start =
       "port " + std::to_string(surplus.port) + " is scraped twice: " + monitor;
-  if (kept.service == surplus.service)
+  if (preferred.service == surplus.service)
     return diagnostic(code::manifest_scraped_twice, {}, start + " has two targets for it",
                       "give " + monitor + " only one endpoint for it, which names only one port");
-  const std::string twin = title_of_object(*surplus.service);
-  return diagnostic(code::manifest_scraped_twice, {},
-                    start + " selects both " + title_of_object(*kept.service) + " and " + twin,
-                    "narrow the selector of " + monitor + ", so that it leaves out " + twin);
+  const std::string surplus_service = kind_and_name(*surplus.service);
+  return diagnostic(
+      code::manifest_scraped_twice, {},
+      start + " selects both " + kind_and_name(*preferred.service) + " and " + surplus_service,
+      "narrow the selector of " + monitor + ", so that it leaves out " + surplus_service);
 }
 
-// No collector obeys both monitors and annotations by default.
-Diagnostic second_scrape(const ScrapeTarget& kept, const ScrapeTarget& surplus, std::string hint) {
-  const bool depends_on_collector = kept.is_by_monitor() != surplus.is_by_monitor();
-  std::string how =
+// Describes a duplicate scrape by two objects. If one is a monitor and the other uses annotations,
+// the finding is uncertain, because no collector honors both by default.
+Diagnostic duplicate_scrape_diagnostic(const ScrapeTarget& preferred, const ScrapeTarget& surplus,
+                                       std::string hint) {
+  const bool depends_on_collector = preferred.is_by_monitor() != surplus.is_by_monitor();
+  std::string description =
       surplus.mechanism == Mechanism::added_annotations
           ? " would be scraped twice: by the annotations that the webhook adds, and by " +
-                scraper_of(kept)
-          : " is scraped twice: by " + scraper_of(surplus) + " and " + scraper_of(kept);
-  if (depends_on_collector) how += ", if a collector obeys both monitors and annotations";
-  Diagnostic what = diagnostic(code::manifest_scraped_twice, {},
-                               "port " + std::to_string(surplus.port) + how, std::move(hint));
-  if (depends_on_collector) what.detail = Detail::depends_on_collector;
-  return what;
+                describe_scraper(preferred)
+          : " is scraped twice: by " + describe_scraper(surplus) + " and " +
+                describe_scraper(preferred);
+  if (depends_on_collector) description += ", if a collector obeys both monitors and annotations";
+  Diagnostic problem =
+      diagnostic(code::manifest_scraped_twice, {},
+                 "port " + std::to_string(surplus.port) + description, std::move(hint));
+  if (depends_on_collector) problem.detail = Detail::depends_on_collector;
+  return problem;
 }
 
-// The sidecar of a mesh may end TLS in front of a plain Tempo, and no template shows it.
-std::optional<Diagnostic> failing_scrape(const ScrapeTarget& target, const ServedMetrics& served) {
+// Reports a scrape of the wrong port, or over HTTP if Tempo serves HTTPS. The reverse is accepted,
+// because a service mesh may inject a sidecar that terminates TLS.
+std::optional<Diagnostic> check_scrape_target(const ScrapeTarget& target,
+                                              const ServedMetrics& served) {
   if (!served.port) return std::nullopt;
   const bool has_port = target.port == *served.port;
   if (has_port && (target.has_tls || served.has_tls != true)) return std::nullopt;
@@ -115,9 +124,9 @@ std::optional<Diagnostic> failing_scrape(const ScrapeTarget& target, const Serve
   const std::string right = has_port ? "https" : std::to_string(*served.port);
   const std::string holder =
       (target.mechanism == Mechanism::pod_annotations ? "the pods of " : "") +
-      title_of_object(*target.source);
+      kind_and_name(*target.source);
   return diagnostic(code::manifest_scrape_fails, {},
-                    "the scrape by " + scraper_of(target) +
+                    "the scrape by " + describe_scraper(target) +
                         (target.mechanism == Mechanism::added_annotations ? " would fail: its "
                                                                           : " fails: its ") +
                         key + " is " + wrong + ", and Tempo serves " + right,
@@ -126,44 +135,46 @@ std::optional<Diagnostic> failing_scrape(const ScrapeTarget& target, const Serve
                                                  right + "\" on " + holder);
 }
 
-// The pods of one workload, or the unknown ones of one Service.
+// The scrape targets of one workload's pods, or of one Service whose pods are unknown.
 struct ScrapedPods {
   const ScrapeObject* owner = nullptr;
   std::vector<ScrapeTarget> targets = {};
 };
 
-// Either Services or monitors, which it borrows.
-class Selectors {
+// An indexed set of either Services or monitors. It does not own them.
+class SelectingObjects {
  public:
-  void add(const ScrapeObject& one) {
-    all_.push_back(&one);
-    index_.add(one.object);
+  void add(const ScrapeObject& object) {
+    objects_.push_back(&object);
+    index_.add(object.object);
   }
 
-  // Those that may select the Service, or the workload's pods.
-  [[nodiscard]] std::vector<const ScrapeObject*> candidates_for(const ScrapeObject& one) const {
-    const kube::Object selected = one.is_workload() ? one.pod() : one.object;
-    std::vector<const ScrapeObject*> found;
-    for (const std::size_t number :
-         index_.candidates(one.object.namespace_name(), selected.labels()))
-      found.push_back(all_[number]);
-    return found;
+  // Returns the members that may select `object` if it is a Service, or its pods if it is a
+  // workload.
+  [[nodiscard]] std::vector<const ScrapeObject*> candidates_for(const ScrapeObject& object) const {
+    const kube::Object selected = object.is_workload() ? object.pod() : object.object;
+    std::vector<const ScrapeObject*> candidates;
+    for (const std::size_t id :
+         index_.candidates(object.object.namespace_name(), selected.labels()))
+      candidates.push_back(objects_[id]);
+    return candidates;
   }
 
  private:
-  std::vector<const ScrapeObject*> all_;
+  std::vector<const ScrapeObject*> objects_;
   SelectorIndex index_;
 };
 
-// Borrows all that it is given.
+// The constructor's arguments and the added results must outlive the checker.
 class ScrapeChecker {
  public:
   ScrapeChecker(const policy::Policy& policy, const CheckOptions& options)
       : policy_(policy), options_(options) {}
 
-  // Of several documents with one name, the first counts: the others are patches or variants.
-  void add(GroupResult& judged) {
-    const auto& inputs = judged.group->inputs;
+  // Adds a Service, monitor or workload. If several documents have the same kind and name, only the
+  // first counts, because the others are patches or variants of it.
+  void add(GroupResult& group_result) {
+    const auto& inputs = group_result.group->inputs;
     const auto* creation =
         inputs.empty() ? nullptr : std::get_if<Creation>(&inputs.front().subject->asked);
     if (creation == nullptr ||
@@ -173,126 +184,133 @@ class ScrapeChecker {
       return;
     const auto json = readers_.emplace_back().read({creation->object, 0});
     if (!json) return;
-    ScrapeObject& one = objects_.emplace_back(ScrapeObject{kube::Object(*json), creation->kind});
-    judged_[&one] = &judged;
-    for (const InputResult& checked : judged.input_results) {
-      one.added = annotations_in(checked.result.patch);
-      one.added.merge(annotations_in(checked.would_patch));
+    ScrapeObject& object = objects_.emplace_back(ScrapeObject{kube::Object(*json), creation->kind});
+    results_by_object_[&object] = &group_result;
+    for (const InputResult& input_result : group_result.input_results) {
+      object.added = annotations_in(input_result.result.patch);
+      object.added.merge(annotations_in(input_result.would_patch));
     }
-    if (one.kind.ends_with("Monitor")) return monitors_.add(one);
-    if (!one.is_workload()) services_.add(one);
-    namespaces_[creation->namespace_name].push_back(&one);
+    if (object.kind.ends_with("Monitor")) return monitors_.add(object);
+    if (!object.is_workload()) services_.add(object);
+    namespaces_[creation->namespace_name].push_back(&object);
   }
 
   void check() {
     for (const auto& [name, objects] : namespaces_) {
       if (policy::exempts_namespace(policy_, name)) continue;
-      std::vector<ScrapedPods> all = pods_among(objects);
-      for (ScrapedPods& pods : all) put_in_order(pods.targets);
-      for (const ScrapedPods& pods : all) note_second_scrapes(pods);
+      std::vector<ScrapedPods> pod_groups = collect_scraped_pods(objects);
+      for (ScrapedPods& pods : pod_groups) sort_by_preference(pods.targets);
+      for (const ScrapedPods& pods : pod_groups) report_duplicate_scrapes(pods);
     }
   }
 
  private:
   using Objects = std::vector<const ScrapeObject*>;
 
-  // With the targets that work; the others are reported here.
-  std::vector<ScrapedPods> pods_among(const Objects& objects) {
-    std::vector<ScrapedPods> all;
-    for (const ScrapeObject* one : objects)
-      if (const auto served = one->is_workload() ? metrics_served_by(*one, options_) : std::nullopt)
-        all.push_back(pods_of(*one, *served));
-    for (const ScrapeObject* one : objects) {
-      if (one->is_workload() || workloads_behind_.contains(one)) continue;
-      if (!judged_.at(one)->input_results.empty() || policy::is_recognized(policy_, one->object))
-        all.push_back(
-            {one, scrape_targets_via_service(*one, nullptr, monitors_.candidates_for(*one))});
+  // Returns each group of Tempo pods with its working targets, and reports the targets that fail.
+  std::vector<ScrapedPods> collect_scraped_pods(const Objects& objects) {
+    std::vector<ScrapedPods> pod_groups;
+    for (const ScrapeObject* object : objects)
+      if (const auto served =
+              object->is_workload() ? metrics_served_by(*object, options_) : std::nullopt)
+        pod_groups.push_back(collect_workload_targets(*object, *served));
+    for (const ScrapeObject* object : objects) {
+      if (object->is_workload() || workload_counts_.contains(object)) continue;
+      if (!results_by_object_.at(object)->input_results.empty() ||
+          policy::is_recognized(policy_, object->object))
+        pod_groups.push_back({object, scrape_targets_via_service(
+                                          *object, nullptr, monitors_.candidates_for(*object))});
     }
-    return all;
+    return pod_groups;
   }
 
-  ScrapedPods pods_of(const ScrapeObject& workload, const ServedMetrics& served) {
+  ScrapedPods collect_workload_targets(const ScrapeObject& workload, const ServedMetrics& served) {
     std::vector<ScrapeTarget> targets =
         direct_scrape_targets(workload, monitors_.candidates_for(workload));
     for (const ScrapeObject* service : services_.candidates_for(workload)) {
       if (!selects_pods(*service, workload)) continue;
-      ++workloads_behind_[service];
+      ++workload_counts_[service];
       std::ranges::move(
           scrape_targets_via_service(*service, &workload, monitors_.candidates_for(*service)),
           std::back_inserter(targets));
     }
     ScrapedPods pods{&workload};
     for (ScrapeTarget& target : targets) {
-      auto what = served.is_target_of(target) ? failing_scrape(target, served) : std::nullopt;
-      if (what)
-        note(target, workload, *std::move(what));
+      auto problem =
+          served.is_target_of(target) ? check_scrape_target(target, served) : std::nullopt;
+      if (problem)
+        report_scrape(target, workload, *std::move(problem));
       else
         pods.targets.push_back(std::move(target));
     }
     return pods;
   }
 
-  // The first target is the one to keep. A Service of one workload wins over one of many, and
-  // then over its headless twin.
-  void put_in_order(std::vector<ScrapeTarget>& targets) {
-    std::ranges::stable_sort(targets, {}, [this](const ScrapeTarget& one) {
-      return std::tuple(one.mechanism, workloads_behind_[one.service],
-                        one.service != nullptr && policy::is_headless(one.service->object));
+  // Sorts the targets so that the one to keep comes first. For equal mechanisms, a Service that
+  // selects fewer workloads is preferred, and then one that is not headless.
+  void sort_by_preference(std::vector<ScrapeTarget>& targets) {
+    std::ranges::stable_sort(targets, {}, [this](const ScrapeTarget& target) {
+      return std::tuple(target.mechanism, workload_counts_[target.service],
+                        target.service != nullptr && policy::is_headless(target.service->object));
     });
-    if (!targets.empty()) needed_.insert(targets.front().source);
+    if (!targets.empty()) needed_sources_.insert(targets.front().source);
   }
 
-  // The hint spares what other pods depend on.
-  [[nodiscard]] Diagnostic second_scrape_beside(const ScrapeTarget& first,
-                                                const ScrapeTarget& second,
-                                                const ScrapeObject& owner) const {
-    if (first.source == second.source) return second_scrape_by_one_monitor(first, second);
-    if (!needed_.contains(second.source))
-      return second_scrape(first, second, how_to_drop(second, first, owner, NeededElsewhere::no));
+  // Describes a duplicate scrape. The hint avoids removing an object that other pods depend on.
+  [[nodiscard]] Diagnostic diagnose_duplicate_scrape(const ScrapeTarget& first,
+                                                     const ScrapeTarget& second,
+                                                     const ScrapeObject& owner) const {
+    if (first.source == second.source) return same_monitor_duplicate_diagnostic(first, second);
+    if (!needed_sources_.contains(second.source))
+      return duplicate_scrape_diagnostic(
+          first, second, hint_to_remove_scrape(second, first, owner, NeededElsewhere::no));
     const auto needed =
-        needed_.count(first.source) > 1 ? NeededElsewhere::yes : NeededElsewhere::no;
-    return second_scrape(first, second, how_to_drop(first, second, owner, needed));
+        needed_sources_.count(first.source) > 1 ? NeededElsewhere::yes : NeededElsewhere::no;
+    return duplicate_scrape_diagnostic(first, second,
+                                       hint_to_remove_scrape(first, second, owner, needed));
   }
 
-  void note_second_scrapes(const ScrapedPods& pods) {
+  void report_duplicate_scrapes(const ScrapedPods& pods) {
     for (const ScrapeTarget& target : pods.targets) {
-      const ScrapeTarget& first = *std::ranges::find_if(pods.targets, [&](const ScrapeTarget& one) {
-        return one.port == target.port && one.path == target.path;
-      });
+      const ScrapeTarget& first =
+          *std::ranges::find_if(pods.targets, [&](const ScrapeTarget& candidate) {
+            return candidate.port == target.port && candidate.path == target.path;
+          });
       if (&first != &target)
-        note(target, *pods.owner, second_scrape_beside(first, target, *pods.owner));
+        report_scrape(target, *pods.owner, diagnose_duplicate_scrape(first, target, *pods.owner));
     }
   }
 
-  void note(const ScrapeTarget& target, const ScrapeObject& owner, Diagnostic what) {
+  void report_scrape(const ScrapeTarget& target, const ScrapeObject& owner, Diagnostic problem) {
     const ScrapeObject& holder = target.service != nullptr ? *target.service : owner;
-    if (!said_.emplace(&holder, what.hint).second) return;
-    GroupResult& judged = *judged_.at(&holder);
-    if (judged.input_results.empty()) {
-      const CheckInput& input = judged.group->inputs.front();
-      CheckResult& result = judged.input_results.emplace_back(InputResult{.input = &input}).result;
+    if (!reported_hints_.emplace(&holder, problem.hint).second) return;
+    GroupResult& group_result = *results_by_object_.at(&holder);
+    if (group_result.input_results.empty()) {
+      const CheckInput& input = group_result.group->inputs.front();
+      CheckResult& result =
+          group_result.input_results.emplace_back(InputResult{.input = &input}).result;
       result.line = input.subject->line;
       result.kind = holder.kind;
       result.namespace_name = holder.object.namespace_name();
       result.name = holder.object.name();
     }
     policy::FindingCollector(policy_.model(), options_.now)
-        .add({{"check", policy::Mode::warn, {}, std::move(what)}},
-             judged.input_results.front().result);
+        .add({{"check", policy::Mode::warn, {}, std::move(problem)}},
+             group_result.input_results.front().result);
   }
 
   const policy::Policy& policy_;
   const CheckOptions& options_;
-  std::deque<kube::JsonReader> readers_;  // own what the objects view
+  std::deque<kube::JsonReader> readers_;  // own the JSON that objects_ points into
   std::deque<ScrapeObject> objects_;
   std::set<std::tuple<std::string, std::string, std::string>> names_;
-  std::map<const ScrapeObject*, GroupResult*> judged_;
-  Selectors monitors_;
-  Selectors services_;
-  std::map<std::string, Objects> namespaces_;  // with their Services and workloads
-  std::map<const ScrapeObject*, std::size_t> workloads_behind_;  // by Service
-  std::multiset<const ScrapeObject*> needed_;  // the source of each target that is to be kept
-  std::set<std::pair<const ScrapeObject*, std::string>> said_;
+  std::map<const ScrapeObject*, GroupResult*> results_by_object_;
+  SelectingObjects monitors_;
+  SelectingObjects services_;
+  std::map<std::string, Objects> namespaces_;  // the Services and workloads of each namespace
+  std::map<const ScrapeObject*, std::size_t> workload_counts_;  // by Service
+  std::multiset<const ScrapeObject*> needed_sources_;           // the source of each target to keep
+  std::set<std::pair<const ScrapeObject*, std::string>> reported_hints_;
 };
 
 }  // namespace
@@ -301,19 +319,19 @@ void report_scrape_problems(const policy::Policy& policy, const CheckOptions& op
                             std::span<BatchResult> batch_results) {
   if (options.is_review()) return;
   ScrapeChecker checker(policy, options);
-  for (BatchResult& one : batch_results)
-    if (one.batch->kind == Batch::Kind::object && !one.group_results.empty())
-      checker.add(one.group_results.front());
+  for (BatchResult& batch_result : batch_results)
+    if (batch_result.batch->kind == Batch::Kind::object && !batch_result.group_results.empty())
+      checker.add(batch_result.group_results.front());
   checker.check();
 }
 
 bool is_wrongly_scraped(const CheckResult& result) {
-  const auto counts = [](const ReportedFinding& one) {
-    return is_one_of(one.finding.what.code,
+  const auto is_scrape_problem = [](const ReportedFinding& reported) {
+    return is_one_of(reported.finding.what.code,
                      {code::manifest_scraped_twice.code, code::manifest_scrape_fails.code});
   };
-  return std::ranges::any_of(result.findings, counts) ||
-         std::ranges::any_of(result.suppressed, counts, &SuppressedReport::reported);
+  return std::ranges::any_of(result.findings, is_scrape_problem) ||
+         std::ranges::any_of(result.suppressed, is_scrape_problem, &SuppressedReport::reported);
 }
 
 }  // namespace tempo_admission::check

@@ -10,12 +10,13 @@
 
 namespace tempo_admission::check {
 
-// A finding belongs to the Service through which the target is found, or else to the workload. That
-// object gets a result if it has none.
+// Attaches each finding to the Service through which the target is discovered, or else to the
+// workload. Creates a result for that object if it has none.
 void report_scrape_problems(const policy::Policy& policy, const CheckOptions& options,
                             std::span<BatchResult> batch_results);
 
-// Such a Service must not be annotated, also if the finding is suppressed.
+// Returns true if the result has a finding about a duplicate or failing scrape, even a suppressed
+// one. Such a Service must not be annotated.
 [[nodiscard]] bool is_wrongly_scraped(const CheckResult& result);
 
 }  // namespace tempo_admission::check

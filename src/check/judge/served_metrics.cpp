@@ -27,8 +27,8 @@ std::optional<bool> has_certificate(const tempo::EffectiveConfig& config) {
   return !file.text.empty() || !text.text.empty();
 }
 
-ServedMetrics served_with(const discovery::Installation& tempo,
-                          const discovery::WorkloadContainer& reader) {
+ServedMetrics metrics_served_by_container(const discovery::Installation& tempo,
+                                          const discovery::WorkloadContainer& reader) {
   ServedMetrics served;
   if (tempo.config.empty() || !tempo.exposed.is_known) return served;
   tempo::ConfigSettings settings;
@@ -48,9 +48,10 @@ ServedMetrics served_with(const discovery::Installation& tempo,
     number = 0;
     std::from_chars(flag.data(), flag.data() + flag.size(), number);
   }
-  // config/closed-port tells such a Tempo to move, so no scrape may be sent to where it is now.
-  const bool is_told_to_move = tempo::fixed_http_port(reader.process).value_or(number) != number;
-  if (number > 0 && !is_told_to_move) served.port = number;
+  // If config/closed-port advises changing this port, the port counts as unknown, so that no hint
+  // points a scrape at it.
+  const bool must_change_port = tempo::fixed_http_port(reader.process).value_or(number) != number;
+  if (number > 0 && !must_change_port) served.port = number;
 
   served.has_tls = has_certificate(config);
   return served;
@@ -58,8 +59,8 @@ ServedMetrics served_with(const discovery::Installation& tempo,
 
 }  // namespace
 
-// A sidecar need not declare its ports, so beside one only Tempo's usual ports count. Linkerd's is
-// not in the template. A Service that names the gossip port has a finding of its own.
+// A sidecar need not declare its ports, so in a pod with a sidecar only Tempo's actual and usual
+// ports count. Linkerd's proxy is injected, and so does not appear in the pod template.
 bool ServedMetrics::is_target_of(const ScrapeTarget& target) const {
   constexpr std::int64_t gossip = 7946;
   constexpr std::int64_t linkerd_proxy = 4191;
@@ -74,13 +75,13 @@ std::optional<ServedMetrics> metrics_served_by(const ScrapeObject& workload,
   std::optional<ServedMetrics> served;
   for (const discovery::Installation* tempo : options.installations)
     for (const discovery::WorkloadContainer& reader : tempo->readers) {
-      const std::string& space = reader.place.namespace_name;
-      const bool is_elsewhere =
-          !tempo->build && !space.empty() && space != workload.object.namespace_name();
+      const std::string& namespace_name = reader.place.namespace_name;
+      const bool is_elsewhere = !tempo->build && !namespace_name.empty() &&
+                                namespace_name != workload.object.namespace_name();
       if (reader.process.name != name || is_elsewhere) continue;
-      // Overlays may give one workload several files.
-      const ServedMetrics own = served_with(*tempo, reader);
-      served = !served || served == own ? own : ServedMetrics();
+      // Overlays may give one workload several configurations. If they differ, nothing is known.
+      const ServedMetrics candidate = metrics_served_by_container(*tempo, reader);
+      served = !served || served == candidate ? candidate : ServedMetrics();
     }
   if (served) served->has_sidecar = workload.pod().json()["spec"]["containers"].size_hint() > 1;
   return served;

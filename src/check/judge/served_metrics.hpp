@@ -1,4 +1,5 @@
-// Where the pods of a workload serve Tempo's metrics, by their tempo.yaml and their flags.
+// Determines from tempo.yaml and the flags on which port, and with which scheme, a workload's pods
+// serve Tempo's metrics.
 #pragma once
 
 #include <cstdint>
@@ -10,17 +11,18 @@
 namespace tempo_admission::check {
 
 struct ServedMetrics {
-  std::optional<std::int64_t> port;  // nullopt: not known
-  std::optional<bool> has_tls;       // the same
+  std::optional<std::int64_t> port;  // nullopt if unknown
+  std::optional<bool> has_tls;       // nullopt if unknown
   bool has_sidecar = false;
 
-  // False if something else in the pod may answer, or if service/scrapes-memberlist covers it.
+  // Returns true if the scrape is meant for Tempo's metrics. Returns false if another container in
+  // the pod may answer it, or if service/scrapes-memberlist already reports it.
   [[nodiscard]] bool is_target_of(const ScrapeTarget& target) const;
 
   friend bool operator==(const ServedMetrics&, const ServedMetrics&) = default;
 };
 
-// nullopt unless one of the options' installations runs Tempo in it.
+// Returns nullopt unless the workload runs Tempo for one of `options.installations`.
 [[nodiscard]] std::optional<ServedMetrics> metrics_served_by(const ScrapeObject& workload,
                                                              const CheckOptions& options);
 

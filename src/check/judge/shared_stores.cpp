@@ -25,79 +25,84 @@
 namespace tempo_admission::check {
 namespace {
 
-// Each comparison parses both installations.
+// Limits the work, because each comparison parses the files of both installations.
 constexpr std::size_t max_compared_sharers = 8;
 
-const std::string& address_of(const StoreUser& one) {
-  return one.store.address;
+const std::string& address_of(const StoreUser& user) {
+  return user.store.address;
 }
 
-// Files on one path are for one cluster. There, equal names are variants of one installation, of
-// which only one runs.
-bool run_on_one_store(const StoreUser& one, const StoreUser& other) {
-  const ResolvedInstallation& a = *one.tempo;
+// Returns true if two installations with the same store address really share the store. Files in
+// nested directories are assumed to be for one cluster, where equal names are variants of one
+// installation. Other files may be for different clusters, so the address must be global.
+bool really_share_store(const StoreUser& user, const StoreUser& other) {
+  const ResolvedInstallation& a = *user.tempo;
   const ResolvedInstallation& b = *other.tempo;
   if (!discovery::are_in_nested_directories(a.installation.place.file, b.installation.place.file))
-    return one.store.is_global;
+    return user.store.is_global;
   return a.installation.name != b.installation.name || a.namespace_name() != b.namespace_name();
 }
 
 }  // namespace
 
 std::string StoreUser::name() const {
-  const std::string& own = tempo->installation.name;
-  const std::string space = tempo->namespace_name();
-  if (own.empty()) return "the one in " + tempo->installation.place.file;
-  return in_quotes(space.empty() ? own : space + '/' + own);
+  const std::string& installation_name = tempo->installation.name;
+  const std::string namespace_name = tempo->namespace_name();
+  if (installation_name.empty()) return "the one in " + tempo->installation.place.file;
+  return in_quotes(namespace_name.empty() ? installation_name
+                                          : namespace_name + '/' + installation_name);
 }
 
 std::optional<StoreUser> resolve_store_user(const policy::Policy& policy,
                                             const CheckOptions& options,
-                                            const ResolvedInstallation& one) {
-  policy::Setup setup = setup_with_version(policy, options.tempo, one);
-  auto store = policy::find_trace_store(policy, setup, one.namespace_name());
+                                            const ResolvedInstallation& resolved) {
+  policy::Setup setup = setup_with_version(policy, options.tempo, resolved);
+  auto store = policy::find_trace_store(policy, setup, resolved.namespace_name());
   if (!store) return std::nullopt;
-  return StoreUser{&one, std::move(setup), *std::move(store)};
+  return StoreUser{&resolved, std::move(setup), *std::move(store)};
 }
 
 StoreUsers::StoreUsers(const policy::Policy& policy, const CheckOptions& options,
                        std::span<const ResolvedInstallation> tempos)
     : is_one_cluster_(options.tempo.is_stored) {
-  for (const ResolvedInstallation& one : tempos)
-    if (auto user = resolve_store_user(policy, options, one)) users_.push_back(*std::move(user));
+  for (const ResolvedInstallation& resolved : tempos)
+    if (auto store_user = resolve_store_user(policy, options, resolved))
+      users_.push_back(*std::move(store_user));
   std::ranges::stable_sort(users_, {}, address_of);
 }
 
-std::vector<const StoreUser*> StoreUsers::users_endangered_by(const StoreUser& one) const {
-  std::vector<const StoreUser*> found;
-  if (!one.store.deletes_old_traces) return found;
-  std::set<std::string_view> seen{one.store.retentions};
-  for (const StoreUser& other : std::ranges::equal_range(users_, address_of(one), {}, address_of)) {
-    if (seen.contains(other.store.retentions) || !(is_one_cluster_ || run_on_one_store(one, other)))
+std::vector<const StoreUser*> StoreUsers::users_endangered_by(const StoreUser& user) const {
+  std::vector<const StoreUser*> endangered;
+  if (!user.store.deletes_old_traces) return endangered;
+  std::set<std::string_view> seen{user.store.retentions};
+  for (const StoreUser& other :
+       std::ranges::equal_range(users_, address_of(user), {}, address_of)) {
+    if (seen.contains(other.store.retentions) ||
+        !(is_one_cluster_ || really_share_store(user, other)))
       continue;
     seen.insert(other.store.retentions);
-    found.push_back(&other);
-    if (found.size() == max_compared_sharers) break;
+    endangered.push_back(&other);
+    if (endangered.size() == max_compared_sharers) break;
   }
-  return found;
+  return endangered;
 }
 
-std::vector<InstallationFinding> check_shared_storage(
+std::vector<InstallationFinding> find_storage_conflicts(
     const policy::Policy& policy, const CheckOptions& options,
     std::span<const ResolvedInstallation> tempos) {
   std::vector<InstallationFinding> findings;
   if (tempos.size() < 2) return findings;
   const StoreUsers users(policy, options, tempos);
-  for (const StoreUser& one : users.all()) {
-    const std::string space = one.tempo->namespace_name();
-    if (policy::exempts_namespace(policy, space)) continue;
-    for (const StoreUser* other : users.users_endangered_by(one)) {
+  for (const StoreUser& user : users.all()) {
+    const std::string namespace_name = user.tempo->namespace_name();
+    if (policy::exempts_namespace(policy, namespace_name)) continue;
+    for (const StoreUser* other : users.users_endangered_by(user)) {
       const policy::Change pair{
-          .before = other->setup, .after = one.setup, .writer = one.tempo->writer()};
-      auto what = policy::check_shared_storage(policy, pair, other->name());
-      if (!what) continue;
-      const Place& place = one.tempo->installation.place;
-      findings.push_back({{place.file, place.line, space}, *std::move(what), place});
+          .before = other->setup, .after = user.setup, .writer = user.tempo->writer()};
+      auto diagnostic = policy::check_shared_storage(policy, pair, other->name());
+      if (!diagnostic) continue;
+      const Place& place = user.tempo->installation.place;
+      findings.push_back({{place.file, place.line, namespace_name}, *std::move(diagnostic), place});
       break;
     }
   }

@@ -1,4 +1,4 @@
-// Finds the installations that keep their traces in one place.
+// Finds installations that store their traces in the same location.
 #pragma once
 
 #include <optional>
@@ -17,36 +17,36 @@ namespace tempo_admission::check {
 
 struct StoreUser {
   const ResolvedInstallation* tempo = nullptr;
-  policy::Setup setup;  // with its version
+  policy::Setup setup;  // with the version filled in
   policy::Store store;
 
-  // For messages.
+  // Returns a name for the installation, for use in messages.
   [[nodiscard]] std::string name() const;
 };
 
-// Borrows the installation. nullopt if its store is not known.
+// Returns nullopt if the installation's store is unknown. The result points to `resolved`.
 [[nodiscard]] std::optional<StoreUser> resolve_store_user(const policy::Policy& policy,
                                                           const CheckOptions& options,
-                                                          const ResolvedInstallation& one);
+                                                          const ResolvedInstallation& resolved);
 
-// Borrows the installations.
+// An index of installations by their store. The installations must outlive it.
 class StoreUsers {
  public:
   StoreUsers(const policy::Policy& policy, const CheckOptions& options,
              std::span<const ResolvedInstallation> tempos);
 
   [[nodiscard]] const std::vector<StoreUser>& all() const { return users_; }
-  // Those whose traces `one` may delete early: they certainly have its store, and other retentions.
-  // One stands for all with the same retentions.
-  [[nodiscard]] std::vector<const StoreUser*> users_endangered_by(const StoreUser& one) const;
+  // Returns the installations whose traces `user` may delete too early, because they certainly use
+  // the same store with different retentions. It returns only one for each set of retentions.
+  [[nodiscard]] std::vector<const StoreUser*> users_endangered_by(const StoreUser& user) const;
 
  private:
   bool is_one_cluster_;
-  std::vector<StoreUser> users_;  // by address
+  std::vector<StoreUser> users_;  // sorted by the store's address
 };
 
-// manifest/shared-storage, at most once for each installation.
-[[nodiscard]] std::vector<InstallationFinding> check_shared_storage(
+// Returns manifest/shared-storage findings, at most one for each installation.
+[[nodiscard]] std::vector<InstallationFinding> find_storage_conflicts(
     const policy::Policy& policy, const CheckOptions& options,
     std::span<const ResolvedInstallation> tempos);
 

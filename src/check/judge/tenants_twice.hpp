@@ -1,4 +1,4 @@
-// Tenants that two ConfigMaps of one release have.
+// Finds tenants that appear in two ConfigMaps of the same release.
 #pragma once
 
 #include <cstddef>
@@ -10,7 +10,7 @@
 namespace tempo_admission::check {
 
 struct DuplicateTenant {
-  std::size_t batch = 0;  // of the later ConfigMap, by its number
+  std::size_t batch = 0;  // the index of the later ConfigMap's batch
   policy::Finding finding;
 };
 

@@ -1,5 +1,5 @@
-// What the second step gives: every finding and verdict, with positions in what was judged, and
-// not yet in the user's files.
+// The output of the judge step: all findings and verdicts. Their positions refer to the checked
+// contents, and have not been mapped to the user's files yet.
 #pragma once
 
 #include <map>
@@ -12,20 +12,21 @@
 
 namespace tempo_admission::check {
 
-// What is found in one input. The position of a finding with a key is in the text of that key;
-// that of one without is in the source.
+// The findings for one input. If a finding has a ConfigMap key, its position refers to the contents
+// of that key. Otherwise it refers to the source file.
 struct InputResult {
   const CheckInput* input = nullptr;
   CheckResult result = {};
-  std::map<std::string, std::string> texts = {};  // by key, of those that have findings
-  // The rendering of a chart's tempo.yaml that was judged.
+  std::map<std::string, std::string> texts = {};  // the contents of each key with findings
+  // The generated tempo.yaml that was checked, or null if no chart or operator generates it.
   const helm::TenantFile* rendered_config = nullptr;
-  std::vector<kube::PatchOp> would_patch = {};  // by rules that are not enforced
+  // The patch that rules which are not enforced would apply.
+  std::vector<kube::PatchOp> would_patch = {};
 };
 
 struct GroupResult {
   const InputGroup* group = nullptr;
-  // An input that no rule concerns has no result.
+  // Inputs to which no rule applies have no result.
   std::vector<InputResult> input_results = {};
 };
 
@@ -34,10 +35,10 @@ struct BatchResult {
   std::vector<GroupResult> group_results = {};  // one for each group
 };
 
-// Borrows what was resolved.
+// Points into the `ResolvedInputs`, which must outlive it.
 struct UnplacedResults {
   std::vector<BatchResult> batch_results;
-  CheckRun run;  // all but the results
+  CheckRun run;  // everything except `report.results`
 };
 
 }  // namespace tempo_admission::check

@@ -24,13 +24,14 @@ std::optional<Diagnostic> find_unread_retention(const policy::Policy& policy,
   if (terms.upgraded_from || container.is_scaled_to_zero() ||
       config.find("backend_worker") == std::string_view::npos)
     return std::nullopt;
-  const auto chosen = policy::choose_config_versions(policy, setup, terms).front();
-  if (chosen.version >= tempo::Version::v3_0) return std::nullopt;
-  policy::Setup of_container{
-      .texts = {{.bytes = std::string(config)}}, .version = chosen, .containers = {container}};
+  const auto chosen_version = policy::choose_config_versions(policy, setup, terms).front();
+  if (chosen_version.version >= tempo::Version::v3_0) return std::nullopt;
+  policy::Setup container_setup{.texts = {{.bytes = std::string(config)}},
+                                .version = chosen_version,
+                                .containers = {container}};
   if (const policy::Text* tenants = setup.text(policy::TextFormat::overrides))
-    of_container.texts.push_back(*tenants);
-  return policy::check_unread_retention(policy, of_container, code::scan_unread_retention);
+    container_setup.texts.push_back(*tenants);
+  return policy::check_unread_retention(policy, container_setup, code::scan_unread_retention);
 }
 
 }  // namespace tempo_admission::check

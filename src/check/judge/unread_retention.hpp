@@ -1,4 +1,4 @@
-// Finds a retention in tempo.yaml that its Tempo 2 does not read, for `check` and for `scan`.
+// Finds a retention in tempo.yaml that Tempo 2 ignores. Both `check` and `scan` use it.
 #pragma once
 
 #include <optional>
@@ -12,8 +12,8 @@
 
 namespace tempo_admission::check {
 
-// Returns scan/unread-retention if `container` deletes traces earlier than `config` says. `setup`
-// gives the version and the tenants.
+// Returns scan/unread-retention if `container` deletes traces earlier than the tempo.yaml `config`
+// specifies. `setup` provides the Tempo version and the overrides file.
 [[nodiscard]] std::optional<Diagnostic> find_unread_retention(const policy::Policy& policy,
                                                               const policy::Terms& terms,
                                                               const policy::Setup& setup,

@@ -14,11 +14,11 @@
 namespace tempo_admission::check {
 
 UpgradeStart find_upgrade_start(const CheckOptions& options,
-                                std::initializer_list<std::string_view> stated) {
-  const auto& given = options.tempo.upgraded_from;
-  if (!given || !options.tempo.version) return {given, {}};
-  std::optional<UpgradeStart> reached;
-  for (const std::string_view name : stated) {
+                                std::initializer_list<std::string_view> version_names) {
+  const auto& from_options = options.tempo.upgraded_from;
+  if (!from_options || !options.tempo.version) return {from_options, {}};
+  std::optional<UpgradeStart> already_upgraded;
+  for (const std::string_view name : version_names) {
     using Fit = tempo::ParsedVersion::Fit;
     const auto release = tempo::parse_version(name);
     if (!release) continue;
@@ -26,26 +26,28 @@ UpgradeStart find_upgrade_start(const CheckOptions& options,
         release->fit == Fit::newer ? newest_patch_of(release->version) : release->version,
         release->fit == Fit::known ? "" : tempo::release_of(name)};
     if (start.version >= options.tempo.version->version)
-      reached = reached.value_or(start);
+      already_upgraded = already_upgraded.value_or(start);
     else if (options.names_running_version)
-      return {minor_of(release->version) == given ? release->version : given, {}};
+      return {minor_of(release->version) == from_options ? release->version : from_options, {}};
     else
       return start;
   }
-  return reached && !options.names_running_version ? *reached : UpgradeStart{given, {}};
+  return already_upgraded && !options.names_running_version ? *already_upgraded
+                                                            : UpgradeStart{from_options, {}};
 }
 
 void mark_already_upgraded(const CheckOptions& options, CheckReport& report) {
   if (!options.tempo.upgraded_from || !options.tempo.version) return;
-  const tempo::Version goal = options.tempo.version->version;
+  const tempo::Version target = options.tempo.version->version;
   for (CheckResult& result : report.results) {
-    if (result.upgraded_from < goal) continue;
+    if (result.upgraded_from < target) continue;
     result.is_upgraded = true;
-    const bool is_beyond =
-        result.upgraded_from > newest_patch_of(goal) || !result.older_release.empty();
-    std::erase_if(result.findings, [is_beyond](const ReportedFinding& found) {
-      const Diagnostic& what = found.finding.what;
-      return what.code != code::manifest_unfinished_fix.code && (is_beyond || !what.stops_tempo());
+    const bool is_past_target =
+        result.upgraded_from > newest_patch_of(target) || !result.older_release.empty();
+    std::erase_if(result.findings, [is_past_target](const ReportedFinding& reported) {
+      const Diagnostic& diagnostic = reported.finding.what;
+      return diagnostic.code != code::manifest_unfinished_fix.code &&
+             (is_past_target || !diagnostic.stops_tempo());
     });
   }
 }
