@@ -23,62 +23,69 @@
 namespace tempo_admission::check {
 namespace {
 
-// A chart still writes the ConfigMap when its last tenant goes.
-std::string without_tenants(const TextSource& source, const policy::Text& text) {
+// Returns the JSON of the source's ConfigMap, with `text` as the contents of its files.
+std::string config_map_with_contents(const TextSource& source, const policy::Text& text) {
   auto object = nlohmann::json::parse(source.object, nullptr, false);
   for (const auto& [format, key] : source.holder.keys) object["data"][key] = text.bytes;
   return dump(object);
 }
 
-// A Tempo that is known to have had no overrides file ran as with an empty one. Returns the holder
-// of its first file, with that file emptied.
-std::optional<TextSource> before_first_overrides(const ResolvedInstallation& before,
+// Builds the old state for an installation that gets its first overrides file: the new ConfigMap
+// with that file emptied. Running without the file is the same as running with an empty one.
+// Returns nullopt unless the old installation is fully known.
+std::optional<TextSource> empty_overrides_source(const ResolvedInstallation& before,
                                                  const ResolvedInstallation* after) {
   constexpr auto format = policy::TextFormat::overrides;
   const policy::Setup& setup = before.setup;
-  const TextSource* written = find_config_map_source(after, format);
-  if (written == nullptr || !written->holder.keys.contains(format) || !setup.gaps.empty() ||
+  const TextSource* new_source = find_config_map_source(after, format);
+  if (new_source == nullptr || !new_source->holder.keys.contains(format) || !setup.gaps.empty() ||
       setup.containers.empty() || setup.text(policy::TextFormat::config) == nullptr)
     return std::nullopt;
-  auto object = nlohmann::json::parse(written->object, nullptr, false);
+  auto object = nlohmann::json::parse(new_source->object, nullptr, false);
   if (!object.is_object() || !object["data"].is_object()) return std::nullopt;
   const policy::Text* text = setup.text(format);
-  object["data"][written->holder.keys.at(format)] = text != nullptr ? text->bytes : "overrides: {}";
-  TextSource emptied = *written;
+  object["data"][new_source->holder.keys.at(format)] =
+      text != nullptr ? text->bytes : "overrides: {}";
+  TextSource emptied = *new_source;
   emptied.object = dump(object);
   return emptied;
 }
 
-// As JSON; empty if it is deleted, and nullopt if it is not known what is there now.
-std::optional<std::string> object_after(const TextSource& stored, const ResolvedInstallation* after,
-                                        policy::TextFormat format) {
+// Returns the JSON of the ConfigMap after the change, "" if it is deleted, or nullopt if that is
+// unknown. A chart still writes the ConfigMap after its last tenant is removed.
+std::optional<std::string> updated_config_map_json(const TextSource& stored,
+                                                   const ResolvedInstallation* after,
+                                                   policy::TextFormat format) {
   if (after == nullptr) return "";
-  if (const TextSource* written = find_config_map_source(after, format)) return written->object;
+  if (const TextSource* new_source = find_config_map_source(after, format))
+    return new_source->object;
   const policy::Text* text = after->setup.text(format);
   if (text == nullptr) return std::nullopt;
-  return stored.holder.is == policy::Holder::Is::object ? "" : without_tenants(stored, *text);
+  return stored.holder.is == policy::Holder::Is::object ? ""
+                                                        : config_map_with_contents(stored, *text);
 }
 
-// The webhook would fetch Tempo's other file, and would see no flags. Several whole texts are only
-// guesses at what a chart renders.
-policy::Setup setup_for_update(const policy::Setup& known, policy::TextFormat written,
+// Returns the setup that the webhook would see for this update: it fetches Tempo's other file, but
+// does not know the flags. If there are several candidates for the other file, they are only
+// guesses at a chart's output, and are dropped.
+policy::Setup setup_for_update(const policy::Setup& full_setup, policy::TextFormat updated_format,
                                const policy::Holder& holder) {
-  policy::Setup setup{.image_tag = known.image_tag, .gaps = known.gaps};
-  for (const policy::Text& text : known.texts)
-    if (text.format != written && text.is_whole) setup.texts.push_back(text);
+  policy::Setup setup{.image_tag = full_setup.image_tag, .gaps = full_setup.gaps};
+  for (const policy::Text& text : full_setup.texts)
+    if (text.format != updated_format && text.is_whole) setup.texts.push_back(text);
   if (setup.texts.size() > 1) setup.texts.clear();
-  // No webhook sees a file that is in no ConfigMap, so there the real retention counts.
-  if (holder.is == policy::Holder::Is::file) setup.containers = known.containers;
+  // A file outside a ConfigMap never reaches the webhook, so the real flags apply to it.
+  if (holder.is == policy::Holder::Is::file) setup.containers = full_setup.containers;
   return setup;
 }
 
 }  // namespace
 
-const TextSource* find_config_map_source(const ResolvedInstallation* one,
+const TextSource* find_config_map_source(const ResolvedInstallation* resolved,
                                          policy::TextFormat format) {
-  for (std::size_t i = 0; one != nullptr && i < one->sources.size(); ++i)
-    if (one->setup.texts[i].format == format && !one->sources[i].object.empty())
-      return &one->sources[i];
+  for (std::size_t i = 0; resolved != nullptr && i < resolved->sources.size(); ++i)
+    if (resolved->setup.texts[i].format == format && !resolved->sources[i].object.empty())
+      return &resolved->sources[i];
   return nullptr;
 }
 
@@ -87,11 +94,11 @@ policy::Decision decide_update(const policy::Policy& policy, const CheckOptions&
                                const ResolvedInstallation* after, policy::TextFormat format) {
   const TextSource* stored = find_config_map_source(&before, format);
   const auto emptied = stored == nullptr && format == policy::TextFormat::overrides
-                           ? before_first_overrides(before, after)
+                           ? empty_overrides_source(before, after)
                            : std::nullopt;
   if (emptied) stored = &*emptied;
   if (stored == nullptr) return {};
-  const auto new_object = object_after(*stored, after, format);
+  const auto new_object = updated_config_map_json(*stored, after, format);
   if (!new_object || *new_object == stored->object) return {};
   const std::string& json = *new_object;
   kube::JsonReader old_reader;
@@ -99,9 +106,10 @@ policy::Decision decide_update(const policy::Policy& policy, const CheckOptions&
   const kube::Object old_object(old_reader.read({stored->object}).value_or(kube::JsonValue()));
   const kube::Object object(json.empty() ? kube::JsonValue()
                                          : new_reader.read({json}).value_or(kube::JsonValue()));
-  const std::string space = before.namespace_name();
+  const std::string namespace_name = before.namespace_name();
   const kube::AdmissionRequest request = kube::config_map_request(
-      space.empty() ? old_object.namespace_name() : std::string_view(space), old_object, object);
+      namespace_name.empty() ? old_object.namespace_name() : std::string_view(namespace_name),
+      old_object, object);
   const policy::Setup setup =
       setup_for_update((after != nullptr ? *after : before).setup, format, stored->holder);
   return decide(policy, {.request = request,

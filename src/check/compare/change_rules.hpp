@@ -1,4 +1,4 @@
-// Asks the policy about the update that the webhook would get for a changed file.
+// Applies the policy to the ConfigMap update that the webhook would receive for a changed file.
 #pragma once
 
 #include "tempo_admission/check/options.hpp"
@@ -9,12 +9,13 @@
 
 namespace tempo_admission::check {
 
-// Null if no ConfigMap holds such a text or stands for it, or if `one` is null.
-[[nodiscard]] const TextSource* find_config_map_source(const ResolvedInstallation* one,
+// Returns the source of the file with this format if a real or placeholder ConfigMap holds it.
+// Returns null otherwise, or if `resolved` is null.
+[[nodiscard]] const TextSource* find_config_map_source(const ResolvedInstallation* resolved,
                                                        policy::TextFormat format);
 
-// The decision is empty if the file does not change, or is not known. Without `after`, the
-// ConfigMap is deleted.
+// Returns the policy's decision on updating the file with this format. A null `after` means that
+// the ConfigMap is deleted. The decision is empty if the file is unchanged or unknown.
 [[nodiscard]] policy::Decision decide_update(const policy::Policy& policy,
                                              const CheckOptions& options,
                                              const ResolvedInstallation& before,

@@ -44,25 +44,27 @@ namespace {
 
 using policy::TextFormat;
 
-CheckResult result_for(const ResolvedInstallation& one, const CheckOptions& options) {
-  const discovery::Installation& found = one.installation;
-  const std::string space = one.namespace_name();
+CheckResult make_installation_result(const ResolvedInstallation& resolved,
+                                     const CheckOptions& options) {
+  const discovery::Installation& installation = resolved.installation;
+  const std::string namespace_name = resolved.namespace_name();
   CheckResult result;
-  result.file = found.place.file;
-  result.line = found.place.line;
+  result.file = installation.place.file;
+  result.line = installation.place.line;
   result.kind = "Installation";
-  result.namespace_name = space.empty() ? options.namespace_name : space;
-  result.name = found.name.empty() ? found.place.file : found.name;
+  result.namespace_name = namespace_name.empty() ? options.namespace_name : namespace_name;
+  result.name = installation.name.empty() ? installation.place.file : installation.name;
   result.written = Written::part_of_file;
-  result.installation = found.place.text();
+  result.installation = installation.place.text();
   return result;
 }
 
-// Helm renders a release without a namespace into "default", so that name excludes no confirmation.
-std::string namespace_for_confirmations(const ResolvedInstallation& one,
+// Returns the namespace that a confirmation must match, or "" if any will do. "default" counts as
+// unknown, because Helm renders a release without a namespace into it.
+std::string namespace_for_confirmations(const ResolvedInstallation& resolved,
                                         const CheckOptions& options) {
-  std::string space = one.namespace_name();
-  if (!space.empty() && space != "default") return space;
+  std::string namespace_name = resolved.namespace_name();
+  if (!namespace_name.empty() && namespace_name != "default") return namespace_name;
   return options.has_explicit_namespace() ? options.namespace_name : "";
 }
 
@@ -72,12 +74,14 @@ bool changes_namespace(const InstallationPair& pair) {
   return !before.empty() && !after.empty() && before != after;
 }
 
-// Its files come from our records of the chart, and not from Helm.
-bool is_made_of_values(const ResolvedInstallation& one) {
-  return one.installation.release && !one.installation.is_rendered;
+// Returns true if the files were derived from Helm values with our model of the chart, and not
+// rendered by Helm.
+bool is_derived_from_values(const ResolvedInstallation& resolved) {
+  return resolved.installation.release && !resolved.installation.is_rendered;
 }
 
-// No published patch release of the charts has changed a retention, a bucket or multitenancy.
+// Returns true if the two chart versions differ at most in the patch number. No published patch
+// release of Tempo's charts has changed a retention, a bucket or multitenancy.
 bool is_same_minor(const helm::ChartVersion& before, const helm::ChartVersion& after) {
   const auto minor_of = [](const helm::ChartVersion& chart) {
     const std::string label = helm::label_of(chart).value_or("");
@@ -87,54 +91,57 @@ bool is_same_minor(const helm::ChartVersion& before, const helm::ChartVersion& a
   return !minor_of(before).empty() && minor_of(before) == minor_of(after);
 }
 
-// Leaves the doubt about a chart only if both states have it, so that it is no change by itself.
-void excuse_patch_release(policy::Setup& before, policy::Setup& after) {
-  const auto doubts = [](const policy::Setup& setup) {
+// Removes the gaps for an unknown newer chart if only one of the two setups has them, so that a
+// patch release alone does not count as a change.
+void ignore_patch_release_gaps(policy::Setup& before, policy::Setup& after) {
+  const auto has_chart_gap = [](const policy::Setup& setup) {
     return std::ranges::any_of(setup.gaps, &Gap::is_from_newer_chart);
   };
-  if (doubts(before) == doubts(after)) return;
+  if (has_chart_gap(before) == has_chart_gap(after)) return;
   for (policy::Setup* setup : {&before, &after})
     std::erase_if(setup->gaps, std::mem_fn(&Gap::is_from_newer_chart));
 }
 
-bool has_secret(const ResolvedInstallation& one) {
-  return std::ranges::any_of(one.setup.texts, &policy::Text::is_secret);
+bool has_secret(const ResolvedInstallation& resolved) {
+  return std::ranges::any_of(resolved.setup.texts, &policy::Text::is_secret);
 }
 
-// `text` is the one of the installation that the finding's position is in; it may be null.
-ReportedFinding in_its_file(policy::Finding finding, const ResolvedInstallation& one,
-                            const policy::Text* text) {
-  ReportedFinding found{.finding = std::move(finding)};
-  if (text == nullptr) return found;
-  const TextSource& source = one.sources[one.setup.index_of_text(*text)];
-  const Position position = found.finding.what.position;
+// Returns the finding with its location in the user's files. `text` is the file of `resolved` that
+// the finding's position refers to. If it is null, the finding gets no location.
+ReportedFinding locate_finding(policy::Finding finding, const ResolvedInstallation& resolved,
+                               const policy::Text* text) {
+  ReportedFinding reported{.finding = std::move(finding)};
+  if (text == nullptr) return reported;
+  const TextSource& source = resolved.sources[resolved.setup.index_of_text(*text)];
+  const Position position = reported.finding.what.position;
   if (const Place place = source.place_of(*text, position); place.line > 0) {
-    found.file = place.file;
-    found.in_file = Position{place.line, text->position_in_users_file(position).column};
+    reported.file = place.file;
+    reported.in_file = Position{place.line, text->position_in_users_file(position).column};
   } else {
-    found.finding.what.position = {};  // a line of what a chart renders helps nobody
+    reported.finding.what.position = {};  // a line of the chart's output would not help
   }
-  return found;
+  return reported;
 }
 
-bool keep_if_found(CheckResult result, CheckReport& report) {
+bool add_result_if_not_empty(CheckResult result, CheckReport& report) {
   if (result.findings.empty() && result.suppressed.empty()) return false;
   report.results.push_back(std::move(result));
   return true;
 }
 
-// The check of the new files alone has all other findings.
+// Returns true for a finding that only a comparison can produce. The ordinary check of the new
+// files reports all other findings.
 bool needs_both_states(const policy::Finding& finding) {
   return catalog_row(finding.what).is_about_update ||
          finding.evidence.has(policy::Evidence::inherited);
 }
 
-// A broken tempo.yaml names no overrides file, so the installation has none to compare. The update
-// of its ConfigMap still shows what the tenants beside it lose.
-void add_losses_beside_broken_config(const InstallationPair& pair, const policy::Decision& update,
-                                     CheckResult& result) {
-  const bool is_said = !result.findings.empty() || !result.suppressed.empty();
-  if (is_said || pair.after == nullptr || update.tempo_accepts != false ||
+// Adds the losses of tenants whose overrides share a ConfigMap with a broken tempo.yaml. Such a
+// tempo.yaml does not refer to an overrides file, so only the ConfigMap's update shows the losses.
+void add_losses_despite_broken_config(const InstallationPair& pair, const policy::Decision& update,
+                                      CheckResult& result) {
+  const bool has_findings = !result.findings.empty() || !result.suppressed.empty();
+  if (has_findings || pair.after == nullptr || update.tempo_accepts != false ||
       has_secret(*pair.after) ||
       find_config_map_source(pair.after, TextFormat::overrides) != nullptr)
     return;
@@ -143,7 +150,8 @@ void add_losses_beside_broken_config(const InstallationPair& pair, const policy:
       result.findings.push_back({.finding = finding, .tenants = finding.losing_tenants});
 }
 
-// No confirmation lifts a limit on retention, so the webhook offers none beside such a refusal.
+// Removes the suggested confirmations if the update violates a retention limit, because no
+// confirmation can override that limit. The webhook does the same.
 void withhold_futile_confirmations(const policy::Decision& update, CheckResult& result) {
   if (std::ranges::none_of(update.findings, policy::denies_for_retention)) return;
   for (ReportedFinding& reported : result.findings)
@@ -155,18 +163,19 @@ class InstallationComparer {
   InstallationComparer(const policy::Policy& policy, const CheckOptions& options, Errors errors)
       : policy_(policy), options_(options), errors_(errors) {}
 
-  // `before` is the setup of pair.before, with its version.
+  // Reports the traces that the change would lose. `before` is the setup of `pair.before`, with its
+  // version filled in.
   void add_losses(const InstallationPair& pair, policy::Setup before,
                   const std::set<std::string, std::less<>>& onboarded, CheckResult& result) {
-    const ResolvedInstallation& one = *pair.after;
-    policy::Setup after = setup_with_version(policy_, options_.tempo, one);
-    if (is_same_minor(pair.before->installation.chart, one.installation.chart))
-      excuse_patch_release(before, after);
-    const std::string space = namespace_for_confirmations(one, options_);
+    const ResolvedInstallation& resolved = *pair.after;
+    policy::Setup after = setup_with_version(policy_, options_.tempo, resolved);
+    if (is_same_minor(pair.before->installation.chart, resolved.installation.chart))
+      ignore_patch_release_gaps(before, after);
+    const std::string namespace_name = namespace_for_confirmations(resolved, options_);
     const policy::Change change{.before = before,
                                 .after = after,
-                                .namespace_name = space,
-                                .writer = one.writer(),
+                                .namespace_name = namespace_name,
+                                .writer = resolved.writer(),
                                 .now = options_.now,
                                 .is_upgrade = options_.tempo.upgraded_from.has_value(),
                                 .changes_namespace = changes_namespace(pair),
@@ -182,71 +191,76 @@ class InstallationComparer {
             loss.finding.what.message);
         continue;
       }
-      add_loss(std::move(loss), one, after, result);
+      add_loss(std::move(loss), resolved, after, result);
     }
   }
 
   void report_shared_stores(const State& before, const std::vector<InstallationPair>& pairs,
                             CheckReport& report) {
-    const StoreUsers earlier(policy_, options_, before.installed.tempos);
+    const StoreUsers old_users(policy_, options_, before.installed.tempos);
     for (const InstallationPair& pair : pairs) {
       if (pair.after == nullptr ||
           (pair.before != nullptr && pair.before->setup == pair.after->setup))
         continue;
-      CheckResult result = result_for(*pair.after, options_);
-      add_losses_of_others(pair, earlier, result);
-      keep_if_found(std::move(result), report);
+      CheckResult result = make_installation_result(*pair.after, options_);
+      add_losses_of_others(pair, old_users, result);
+      add_result_if_not_empty(std::move(result), report);
     }
   }
 
-  // For a Tempo that starts to delete from a store. One that did so before is compared with itself.
-  void add_losses_of_others(const InstallationPair& pair, const StoreUsers& earlier,
+  // Reports the traces that other installations lose because this one starts to delete from their
+  // store. If it already deleted from that store, add_losses() covers the change.
+  void add_losses_of_others(const InstallationPair& pair, const StoreUsers& old_users,
                             CheckResult& result) {
-    const auto now = resolve_store_user(policy_, options_, *pair.after);
-    const auto old =
+    const auto new_user = resolve_store_user(policy_, options_, *pair.after);
+    const auto old_user =
         pair.before ? resolve_store_user(policy_, options_, *pair.before) : std::nullopt;
-    if (!now || (old && old->store.deletes_old_traces && old->store.address == now->store.address))
+    if (!new_user || (old_user && old_user->store.deletes_old_traces &&
+                      old_user->store.address == new_user->store.address))
       return;
-    const std::string space = namespace_for_confirmations(*pair.after, options_);
-    for (const StoreUser* other : earlier.users_endangered_by(*now)) {
+    const std::string namespace_name = namespace_for_confirmations(*pair.after, options_);
+    for (const StoreUser* other : old_users.users_endangered_by(*new_user)) {
       if (other->tempo == pair.before) continue;
-      const policy::Change both{other->setup, now->setup, space, pair.after->writer(),
-                                options_.now};
-      for (policy::Loss& loss : find_shared_storage_losses(policy_, both, other->name()))
-        add_loss(std::move(loss), *pair.after, now->setup, result);
+      const policy::Change change{other->setup, new_user->setup, namespace_name,
+                                  pair.after->writer(), options_.now};
+      for (policy::Loss& loss : find_shared_storage_losses(policy_, change, other->name()))
+        add_loss(std::move(loss), *pair.after, new_user->setup, result);
     }
   }
 
-  // Reports what the rules about changes find in the update of one file.
-  void add_refused_changes(const InstallationPair& pair, TextFormat format, CheckResult& result) {
+  // Reports the findings of the policy's rules for updates about the file with this format.
+  void report_refused_changes(const InstallationPair& pair, TextFormat format,
+                              CheckResult& result) {
     policy::Decision decision = decide_update(policy_, options_, *pair.before, pair.after, format);
-    note_refusals(pair, format, decision);
-    if (pair.after != nullptr) note_improvements(pair.after->installation.place.text(), decision);
+    record_refusals(pair, format, decision);
+    if (pair.after != nullptr) record_improvements(pair.after->installation.place.text(), decision);
     withhold_futile_confirmations(decision, result);
-    const ResolvedInstallation& one = pair.after != nullptr ? *pair.after : *pair.before;
-    const policy::Text* text = pair.after != nullptr ? one.setup.text(format) : nullptr;
-    const auto placed = [&](policy::Finding& finding) {
-      if (has_secret(one)) policy::forget_values(finding.what);
-      return in_its_file(std::move(finding), one, text);
+    const ResolvedInstallation& resolved = pair.after != nullptr ? *pair.after : *pair.before;
+    const policy::Text* text = pair.after != nullptr ? resolved.setup.text(format) : nullptr;
+    const auto locate = [&](policy::Finding& finding) {
+      if (has_secret(resolved)) policy::forget_values(finding.what);
+      return locate_finding(std::move(finding), resolved, text);
     };
     for (policy::Finding& finding : decision.findings)
       if (needs_both_states(finding) || is_error_only_in_update(finding.what))
-        result.findings.push_back(placed(finding));
+        result.findings.push_back(locate(finding));
     for (auto& [finding, reason] : decision.suppressed) {
       if (!needs_both_states(finding)) continue;
-      result.suppressed.push_back({placed(finding), reason});
+      result.suppressed.push_back({locate(finding), reason});
       ++result.suppressed_count;
     }
   }
 
-  [[nodiscard]] bool is_error_only_in_update(const Diagnostic& what) const {
-    return what.code == code::overrides_no_rate_limit.code && what.severity == Severity::error &&
+  [[nodiscard]] bool is_error_only_in_update(const Diagnostic& diagnostic) const {
+    return diagnostic.code == code::overrides_no_rate_limit.code &&
+           diagnostic.severity == Severity::error &&
            !collector_.is_error(code::overrides_no_rate_limit);
   }
 
-  // No webhook sees a file that is in no ConfigMap.
-  void note_refusals(const InstallationPair& pair, TextFormat format,
-                     const policy::Decision& update) {
+  // Records the errors for which the webhook would refuse the update. Files outside a ConfigMap are
+  // skipped, because they never reach the webhook.
+  void record_refusals(const InstallationPair& pair, TextFormat format,
+                       const policy::Decision& update) {
     const TextSource* source = find_config_map_source(pair.after, format);
     if (source == nullptr || source->holder.is == policy::Holder::Is::file) return;
     for (const policy::Finding& finding : update.findings)
@@ -255,16 +269,17 @@ class InstallationComparer {
             pair.after->installation.place.text());
   }
 
-  // Another rule may refuse what one rule lets pass.
-  void note_improvements(const std::string& installation, const policy::Decision& update) {
+  // Records the errors that are tolerated because their tenant only improves, unless another rule
+  // still reports the same error.
+  void record_improvements(const std::string& installation, const policy::Decision& update) {
     for (const policy::Finding& finding : update.findings)
       if (finding.excuse == policy::Excuse::improvement)
         improvements_[{finding.what.code, finding.what.tenant_name}].insert(installation);
     for (const policy::Finding& finding : update.findings) {
-      const auto same = improvements_.find({finding.what.code, finding.what.tenant_name});
-      if (same == improvements_.end() || finding.what.severity != Severity::error) continue;
-      same->second.erase(installation);
-      if (same->second.empty()) improvements_.erase(same);
+      const auto entry = improvements_.find({finding.what.code, finding.what.tenant_name});
+      if (entry == improvements_.end() || finding.what.severity != Severity::error) continue;
+      entry->second.erase(installation);
+      if (entry->second.empty()) improvements_.erase(entry);
     }
   }
 
@@ -272,62 +287,66 @@ class InstallationComparer {
   [[nodiscard]] PlacesByError take_refusals() { return std::move(refusals_); }
   [[nodiscard]] std::vector<std::string> take_notes() { return std::move(notes_); }
 
-  void add_unknown(std::string message, std::string hint, CheckResult& result) const {
+  void report_possible_loss(std::string message, std::string hint, CheckResult& result) const {
     const auto loss = policy::make_uncertain_loss(policy_, result.namespace_name, options_.now,
                                                   std::move(message), std::move(hint));
     if (loss) collector_.add({loss->finding}, result, loss->handling);
   }
 
-  // Charts have shortened the retention before, with the same values.
-  void add_unread_chart(const helm::ChartVersion& before, const helm::ChartVersion& after,
-                        CheckResult& result) const {
+  // Warns about an upgrade to a chart version whose templates are unknown. Chart upgrades have
+  // shortened the retention in the past, even with unchanged values.
+  void report_unknown_chart(const helm::ChartVersion& before, const helm::ChartVersion& after,
+                            CheckResult& result) const {
     const auto label = helm::label_of(after);
-    const bool is_said = !result.findings.empty() || !result.suppressed.empty();
-    if (is_said || !label || label == helm::label_of(before) || helm::is_recorded(after) ||
+    const bool has_findings = !result.findings.empty() || !result.suppressed.empty();
+    if (has_findings || !label || label == helm::label_of(before) || helm::is_recorded(after) ||
         is_same_minor(before, after))
       return;
-    add_unknown("the chart changes to " + after.name + ' ' + after.version +
-                    ", whose templates are not known here; traces may be lost",
-                "compare the retention and the storage that both charts render; check --base "
-                "does so with --render",
-                result);
+    report_possible_loss(
+        "the chart changes to " + after.name + ' ' + after.version +
+            ", whose templates are not known here; traces may be lost",
+        "compare the retention and the storage that both charts render; check --base "
+        "does so with --render",
+        result);
   }
 
-  void add_fewer_live_stores(const InstallationPair& pair, CheckResult& result) const {
-    if (auto what = tempo::check_fewer_live_stores(pair.before->setup.containers,
-                                                   pair.after->setup.containers))
-      collector_.add({{"check", policy::Mode::warn, {}, *std::move(what)}}, result);
+  void report_fewer_live_stores(const InstallationPair& pair, CheckResult& result) const {
+    if (auto diagnostic = tempo::check_fewer_live_stores(pair.before->setup.containers,
+                                                         pair.after->setup.containers))
+      collector_.add({{"check", policy::Mode::warn, {}, *std::move(diagnostic)}}, result);
   }
 
-  [[nodiscard]] CheckResult of_pair(const InstallationPair& pair,
-                                    const std::set<std::string, std::less<>>& onboarded) {
-    CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options_);
+  [[nodiscard]] CheckResult compare_pair(const InstallationPair& pair,
+                                         const std::set<std::string, std::less<>>& onboarded) {
+    CheckResult result =
+        make_installation_result(pair.after != nullptr ? *pair.after : *pair.before, options_);
     if (pair.after == nullptr)
-      add_unknown(
+      report_possible_loss(
           "the installation is gone, or cannot be paired with a new one; traces may be lost",
           "if it has moved, compare its retention and its storage yourself", result);
     else if (pair.before->setup != pair.after->setup || changes_namespace(pair))
       add_losses(pair, setup_with_version(policy_, options_.tempo, *pair.before), onboarded,
                  result);
-    if (pair.after != nullptr && is_made_of_values(*pair.after))
-      add_unread_chart(pair.before->installation.chart, pair.after->installation.chart, result);
-    if (pair.after != nullptr) add_fewer_live_stores(pair, result);
-    add_refused_changes(pair, TextFormat::overrides, result);
-    const policy::Decision of_config =
+    if (pair.after != nullptr && is_derived_from_values(*pair.after))
+      report_unknown_chart(pair.before->installation.chart, pair.after->installation.chart, result);
+    if (pair.after != nullptr) report_fewer_live_stores(pair, result);
+    report_refused_changes(pair, TextFormat::overrides, result);
+    const policy::Decision config_decision =
         decide_update(policy_, options_, *pair.before, pair.after, TextFormat::config);
-    note_refusals(pair, TextFormat::config, of_config);
-    if (pair.after != nullptr) note_improvements(pair.after->installation.place.text(), of_config);
-    add_losses_beside_broken_config(pair, of_config, result);
-    withhold_futile_confirmations(of_config, result);
+    record_refusals(pair, TextFormat::config, config_decision);
+    if (pair.after != nullptr)
+      record_improvements(pair.after->installation.place.text(), config_decision);
+    add_losses_despite_broken_config(pair, config_decision, result);
+    withhold_futile_confirmations(config_decision, result);
     return result;
   }
 
-  [[nodiscard]] CheckResult of_unjudged(const std::string& file) const {
-    CheckResult result = result_for({{{file}}}, options_);
+  [[nodiscard]] CheckResult make_unjudged_file_result(const std::string& file) const {
+    CheckResult result = make_installation_result({{{file}}}, options_);
     result.kind = "File";
     result.written = Written::file;
     result.installation.clear();
-    add_unknown(
+    report_possible_loss(
         "lines about retention, storage or multitenancy have changed; traces may be lost: the file "
         "is not judged",
         "compare what it renders before and after the change, or try --render", result);
@@ -335,15 +354,16 @@ class InstallationComparer {
   }
 
  private:
-  // `compared` is the copy of the installation's setup that the loss refers to.
-  void add_loss(policy::Loss loss, const ResolvedInstallation& one, const policy::Setup& compared,
-                CheckResult& result) const {
+  // `compared` is the copy of `resolved.setup` that `loss.text` points into.
+  void add_loss(policy::Loss loss, const ResolvedInstallation& resolved,
+                const policy::Setup& compared, CheckResult& result) const {
     loss.finding.rule = "check";
     loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
-    const auto* text = loss.text ? &one.setup.texts[compared.index_of_text(*loss.text)] : nullptr;
-    ReportedFinding found = in_its_file(std::move(loss.finding), one, text);
-    found.tenants = std::move(loss.tenants);
-    collector_.add(std::move(found), result, loss.handling);
+    const auto* text =
+        loss.text ? &resolved.setup.texts[compared.index_of_text(*loss.text)] : nullptr;
+    ReportedFinding reported = locate_finding(std::move(loss.finding), resolved, text);
+    reported.tenants = std::move(loss.tenants);
+    collector_.add(std::move(reported), result, loss.handling);
   }
 
   const policy::Policy& policy_;
@@ -383,15 +403,16 @@ void add_access_changes(const InstallationPair& pair, const std::string& place,
     comparison.restarts.emplace_back(place, std::move(restart));
 }
 
-// Those that are declared only now, and could not write before. "single-tenant" has all traces from
-// before multitenancy.
+// Returns the newly declared tenants that could not write before the change, except
+// `single-tenant`, which may hold traces from before multitenancy.
 std::set<std::string, std::less<>> onboarded_tenants(const InstallationPair& pair,
                                                      const State& before, const State& after) {
   if (pair.after == nullptr || !pair.before->installation.provisioning.enforces_tokens) return {};
-  const auto known = declared_tenants(*pair.before, before.installed);
+  const auto old_tenants = declared_tenants(*pair.before, before.installed);
   std::set<std::string, std::less<>> names;
   for (const auto& [name, tenant] : declared_tenants(*pair.after, after.installed))
-    if (!known.empty() && !known.contains(name) && name != "single-tenant") names.insert(name);
+    if (!old_tenants.empty() && !old_tenants.contains(name) && name != "single-tenant")
+      names.insert(name);
   return names;
 }
 
@@ -402,26 +423,31 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
   InstallationComparer comparer(policy, options, errors);
   Comparison comparison;
   CheckReport& report = comparison.report;
-  std::set<std::string> reported;  // files
+  std::set<std::string> reported_files;
   for (const InstallationPair& pair : pairs)
     if (pair.before != nullptr &&
-        keep_if_found(comparer.of_pair(pair, onboarded_tenants(pair, before, after)), report) &&
+        add_result_if_not_empty(comparer.compare_pair(pair, onboarded_tenants(pair, before, after)),
+                                report) &&
         pair.after)
-      reported.merge(source_files_of(*pair.after));
+      reported_files.merge(source_files_of(*pair.after));
   if (pairs.size() > 1) comparer.report_shared_stores(before, pairs, report);
   for (const std::string& file : find_risky_unjudged_changes(before, after))
-    if (!reported.contains(file)) keep_if_found(comparer.of_unjudged(file), report);
+    if (!reported_files.contains(file))
+      add_result_if_not_empty(comparer.make_unjudged_file_result(file), report);
 
-  const State old{.installed = {.tempos = before.installed.declarations, .declarations = {}},
-                  .name_of = before.name_of};
-  const State now{.installed = {.tempos = after.installed.declarations, .declarations = {}},
-                  .name_of = after.name_of};
-  for (const InstallationPair& pair : pair_installations(old, now)) {
-    CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options);
+  const State old_declarations{
+      .installed = {.tempos = before.installed.declarations, .declarations = {}},
+      .name_of = before.name_of};
+  const State new_declarations{
+      .installed = {.tempos = after.installed.declarations, .declarations = {}},
+      .name_of = after.name_of};
+  for (const InstallationPair& pair : pair_installations(old_declarations, new_declarations)) {
+    CheckResult result =
+        make_installation_result(pair.after != nullptr ? *pair.after : *pair.before, options);
     add_access_changes(pair, result.installation, options.now.value(), comparison);
     if (pair.before == nullptr) continue;
-    comparer.add_refused_changes(pair, TextFormat::declared_tenants, result);
-    keep_if_found(std::move(result), report);
+    comparer.report_refused_changes(pair, TextFormat::declared_tenants, result);
+    add_result_if_not_empty(std::move(result), report);
   }
   comparison.refusals = comparer.take_refusals();
   comparison.improvements = comparer.take_improvements();
@@ -439,12 +465,13 @@ CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& op
     const auto running = find_upgrade_start(options, {today.image_tag}).version;
     if (!running || *running >= options.tempo.version.value().version) continue;
     today.version = policy::ChosenVersion{.version = *running, .doubt = {}, .other_versions = {}};
-    CheckResult result = result_for(*pair.after, options);
+    CheckResult result = make_installation_result(*pair.after, options);
     comparer.add_losses(pair, today, {}, result);
     const helm::ChartVersion& chart = pair.before->installation.chart;
     const auto next = helm::chart_for(chart.name, to_string(options.tempo.version->version));
-    if (next && is_made_of_values(*pair.before)) comparer.add_unread_chart(chart, *next, result);
-    keep_if_found(std::move(result), report);
+    if (next && is_derived_from_values(*pair.before))
+      comparer.report_unknown_chart(chart, *next, result);
+    add_result_if_not_empty(std::move(result), report);
   }
   return report;
 }

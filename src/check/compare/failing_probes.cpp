@@ -17,15 +17,16 @@
 namespace tempo_admission::check {
 namespace {
 
-bool lowers_closed_port(const policy::Policy& policy, const CheckOptions& options) {
+bool policy_downgrades_closed_port(const policy::Policy& policy, const CheckOptions& options) {
   policy::Finding finding{.what = diagnostic(code::config_closed_port, {}, "")};
   finding.what.severity = Severity::error;
   policy::FindingCollector(policy.model(), options.now).weigh(finding);
   return finding.what.severity != Severity::error;
 }
 
-// Values or patches that were not read may move the port or the probes.
-bool is_known_in_full(const ResolvedInstallation& tempo) {
+// Returns true unless there are unread values or patches, which could change the port or the
+// probes. A missing file cannot.
+bool are_ports_and_probes_known(const ResolvedInstallation& tempo) {
   return std::ranges::all_of(tempo.setup.gaps,
                              [](const Gap& gap) { return gap.kind == GapKind::file; });
 }
@@ -38,10 +39,10 @@ GuardedProbes guarded_probes(const policy::Policy& policy, const CheckOptions& o
     return setup_with_version(policy, options.tempo, tempo).version.value().version;
   };
   GuardedProbes guarded;
-  if (lowers_closed_port(policy, options)) return guarded;
+  if (policy_downgrades_closed_port(policy, options)) return guarded;
   for (const auto& [before, after] : pairs) {
     if (before == nullptr || after == nullptr || before->setup == after->setup ||
-        !is_known_in_full(*after) || version_of(*after) < version_of(*before))
+        !are_ports_and_probes_known(*after) || version_of(*after) < version_of(*before))
       continue;
     if (const policy::Mode mode = workload_mode(policy, after->namespace_name());
         mode != policy::Mode::off)

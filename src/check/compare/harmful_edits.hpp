@@ -1,4 +1,4 @@
-// Whether edits that a program makes may lose traces.
+// Determines whether automatic fixes could lose traces.
 #pragma once
 
 #include <vector>
@@ -8,7 +8,7 @@
 
 namespace tempo_admission::check {
 
-// The parts are those of the same files before and after the edits.
+// `before` and `after` are the installation parts of the same files before and after the edits.
 [[nodiscard]] bool edits_may_lose_traces(const policy::Policy& policy, const CheckOptions& options,
                                          std::vector<ResolvedInstallation> before,
                                          std::vector<ResolvedInstallation> after);

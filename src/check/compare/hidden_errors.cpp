@@ -22,51 +22,52 @@
 namespace tempo_admission::check {
 namespace {
 
-// A report may be cut after this many errors, so one that it lacks need not be hidden.
-constexpr std::size_t surely_listed_errors = 100;
+// A report with this many errors may be truncated. An error that is missing from it is then not
+// necessarily hidden by a later file.
+constexpr std::size_t truncation_threshold = 100;
 
-// The key of the values, the finding's code, and its path.
-using ErrorName = std::tuple<std::string, std::string, std::string>;
+// Identifies an error by its key in the Helm values, its code and its path.
+using ErrorIdentity = std::tuple<std::string, std::string, std::string>;
 
-ErrorName error_name(const CheckResult& result, const ReportedFinding& found) {
-  return {result.name, found.finding.what.code, found.finding.what.path};
+ErrorIdentity error_identity(const CheckResult& result, const ReportedFinding& reported) {
+  return {result.name, reported.finding.what.code, reported.finding.what.path};
 }
 
-// Judges the files merged. Returns the results that have errors in the last file which are not
-// `known`, with only those findings.
-std::vector<CheckResult> unknown_errors(const CheckOptions& options,
-                                        std::span<const NamedText> values,
-                                        const std::set<ErrorName>& known,
-                                        const policy::Policy& policy) {
-  CheckRun judged = check_texts(policy, options, {values.begin(), values.end()});
-  auto& results = judged.report.results;
+// Checks the merged `values`, and returns the results that have errors in the last file which are
+// not in `known_errors`. All other findings are removed from these results.
+std::vector<CheckResult> find_additional_errors(const CheckOptions& options,
+                                                std::span<const NamedText> values,
+                                                const std::set<ErrorIdentity>& known_errors,
+                                                const policy::Policy& policy) {
+  CheckRun run = check_texts(policy, options, {values.begin(), values.end()});
+  auto& results = run.report.results;
   for (CheckResult& result : results)
-    std::erase_if(result.findings, [&](const ReportedFinding& found) {
-      const Diagnostic& what = found.finding.what;
+    std::erase_if(result.findings, [&](const ReportedFinding& reported) {
+      const Diagnostic& diagnostic = reported.finding.what;
       const bool may_be_completed =
-          (found.finding.key == config_key &&
-           (!what.tempo_rejects || what.code == code::config_dies_on_null.code)) ||
-          catalog_row(what).needs_all_values;
-      return what.severity != Severity::error || may_be_completed ||
-             file_of(result, found) != values.back().file ||
-             known.contains(error_name(result, found));
+          (reported.finding.key == config_key &&
+           (!diagnostic.tempo_rejects || diagnostic.code == code::config_dies_on_null.code)) ||
+          catalog_row(diagnostic).needs_all_values;
+      return diagnostic.severity != Severity::error || may_be_completed ||
+             file_of(result, reported) != values.back().file ||
+             known_errors.contains(error_identity(result, reported));
     });
   std::erase_if(results, [](const CheckResult& result) { return result.findings.empty(); });
   return std::move(results);
 }
 
-// The verdict is about the merged values, which Tempo reads without this error.
-ReportedFinding as_hidden(ReportedFinding found, const std::string& file) {
-  downgrade_to_warning(found);
-  found.finding.what.message.insert(0, "hidden by a later values file: ");
-  found.file = file;
-  return found;
+// Turns the error into a warning, because the merged values that Tempo reads do not have it.
+ReportedFinding to_hidden_error_warning(ReportedFinding reported, const std::string& file) {
+  downgrade_to_warning(reported);
+  reported.finding.what.message.insert(0, "hidden by a later values file: ");
+  reported.file = file;
+  return reported;
 }
 
-// The result in `merged` for the same key of the values; a new one if it has none.
-CheckResult& result_like(const CheckResult& earlier, CheckReport& merged) {
-  const auto same = std::ranges::find(merged.results, earlier.name, &CheckResult::name);
-  if (same != merged.results.end()) return *same;
+// Returns the result in `merged` for the same key of the values as `earlier`. Creates it if needed.
+CheckResult& find_or_add_result(const CheckResult& earlier, CheckReport& merged) {
+  const auto existing = std::ranges::find(merged.results, earlier.name, &CheckResult::name);
+  if (existing != merged.results.end()) return *existing;
   ++merged.objects;
   CheckResult& result = merged.results.emplace_back();
   result.file = earlier.file;
@@ -82,22 +83,23 @@ CheckResult& result_like(const CheckResult& earlier, CheckReport& merged) {
 
 void report_hidden_errors(const policy::Policy& policy, const CheckOptions& options,
                           std::vector<NamedText> values, CheckReport& merged) {
-  std::erase_if(values, [](const NamedText& one) { return is_encrypted(one.text); });
-  if (summarize(merged).errors >= surely_listed_errors) return;
-  std::set<ErrorName> known;
+  std::erase_if(values, [](const NamedText& file) { return is_encrypted(file.text); });
+  if (summarize(merged).errors >= truncation_threshold) return;
+  std::set<ErrorIdentity> known_errors;
   for (const CheckResult& result : merged.results)
-    for (const ReportedFinding& found : result.findings)
-      if (found.finding.what.severity == Severity::error) known.insert(error_name(result, found));
+    for (const ReportedFinding& reported : result.findings)
+      if (reported.finding.what.severity == Severity::error)
+        known_errors.insert(error_identity(result, reported));
   const std::span files(values);
   for (std::size_t index = 0; index + 1 < files.size(); ++index) {
-    auto hidden = unknown_errors(options, files.subspan(index, 1), known, policy);
+    auto hidden = find_additional_errors(options, files.subspan(index, 1), known_errors, policy);
     // An overlay may rely on the files before it.
     if (index > 0 && !hidden.empty())
-      hidden = unknown_errors(options, files.first(index + 1), known, policy);
+      hidden = find_additional_errors(options, files.first(index + 1), known_errors, policy);
     for (CheckResult& earlier : hidden)
-      for (ReportedFinding& found : earlier.findings)
-        result_like(earlier, merged)
-            .findings.push_back(as_hidden(std::move(found), files[index].file));
+      for (ReportedFinding& reported : earlier.findings)
+        find_or_add_result(earlier, merged)
+            .findings.push_back(to_hidden_error_warning(std::move(reported), files[index].file));
   }
 }
 

@@ -1,5 +1,6 @@
-// Errors in a values file that disappear when later files are merged over it. They matter to
-// whoever also installs the file without those, or named the files of two environments at once.
+// Finds errors in a Helm values file that disappear when later files are merged over it. They
+// matter if the file is also installed without the later ones, or if the user passed the files of
+// two environments at once.
 #pragma once
 
 #include <vector>
@@ -9,8 +10,8 @@
 
 namespace tempo_admission::check {
 
-// `merged` is the report on all `values`. Adds a warning to it for each error that a file has both
-// alone and over the files before it, and that `merged` does not have.
+// Adds a warning to `merged`, the report for all `values` together, for each error that it lacks
+// but that a file has both on its own and when merged over the preceding files.
 void report_hidden_errors(const policy::Policy& policy, const CheckOptions& options,
                           std::vector<NamedText> values, CheckReport& merged);
 

@@ -1,4 +1,4 @@
-// Which installation of one state is which of the other.
+// Matches each installation of the old state with its counterpart in the new state.
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -19,79 +19,91 @@ namespace {
 
 struct Candidate {
   const ResolvedInstallation* installed = nullptr;
-  std::string file;                // below the top directory
-  std::string identity;            // its namespace and name
-  std::vector<std::string> files;  // that it is made of
+  std::string file;                // relative to the root directory
+  std::string identity;            // "NAMESPACE/NAME"
+  std::vector<std::string> files;  // all files that define the installation
   bool is_paired = false;
 
   [[nodiscard]] std::string directory() const { return file.substr(0, file.rfind('/') + 1); }
   [[nodiscard]] const std::string& name() const { return installed->installation.name; }
 };
 
-std::vector<Candidate> candidates_in(const State& state) {
-  std::vector<Candidate> all;
-  for (const ResolvedInstallation& one : state.installed.tempos) {
-    const discovery::Installation& found = one.installation;
-    Candidate& own = all.emplace_back(Candidate{.installed = &one,
-                                                .file = state.name_of(found.place.file),
-                                                .identity = one.namespace_name() + '/' + found.name,
-                                                .files = {}});
-    if (found.release) own.files = files_of(*found.release);
-    for (const discovery::TempoFile& file : found.files) own.files.push_back(file.file);
-    for (std::string& file : own.files) file = state.name_of(file);
-    own.files.push_back(own.file);
+std::vector<Candidate> collect_candidates(const State& state) {
+  std::vector<Candidate> candidates;
+  for (const ResolvedInstallation& resolved : state.installed.tempos) {
+    const discovery::Installation& installation = resolved.installation;
+    Candidate& added = candidates.emplace_back(
+        Candidate{.installed = &resolved,
+                  .file = state.name_of(installation.place.file),
+                  .identity = resolved.namespace_name() + '/' + installation.name,
+                  .files = {}});
+    if (installation.release) added.files = files_of(*installation.release);
+    for (const discovery::TempoFile& file : installation.files) added.files.push_back(file.file);
+    for (std::string& file : added.files) file = state.name_of(file);
+    added.files.push_back(added.file);
   }
-  std::ranges::stable_sort(all, {}, [](const Candidate& one) {
-    return std::pair(std::string_view(one.file), one.installed->installation.place.line);
+  std::ranges::stable_sort(candidates, {}, [](const Candidate& candidate) {
+    return std::pair(std::string_view(candidate.file),
+                     candidate.installed->installation.place.line);
   });
-  return all;
+  return candidates;
 }
 
-// The last names of the path: "prod/tempo.yaml" for 2.
-std::string end_of(const std::string& path, int names) {
+// Returns the last `count` components of the path, such as "prod/tempo.yaml" for 2.
+std::string path_suffix(const std::string& path, int count) {
   std::size_t start = path.size();
-  while (names-- > 0 && start != 0 && start != path.npos) start = path.rfind('/', start - 1);
+  while (count-- > 0 && start != 0 && start != path.npos) start = path.rfind('/', start - 1);
   return start == path.npos ? path : path.substr(start + 1);
 }
 
-std::string texts_of(const Candidate& one) {
-  std::string all;
-  for (const policy::Text& text : one.installed->setup.texts) all += text.bytes;
-  return all;
+std::string concatenated_contents(const Candidate& candidate) {
+  std::string contents;
+  for (const policy::Text& text : candidate.installed->setup.texts) contents += text.bytes;
+  return contents;
 }
 
-// What two installations may have in common, the surest first.
+// The keys by which installations are matched, from the most to the least reliable.
 using Trait = std::string (*)(const Candidate&);
 constexpr auto traits = std::to_array<Trait>({
-    [](const Candidate& one) { return one.file + '\n' + one.identity; },
-    [](const Candidate& one) { return one.directory() + '\n' + one.identity; },
-    [](const Candidate& one) { return one.identity; },
-    [](const Candidate& one) { return end_of(one.file, 4) + '\n' + one.identity; },
-    [](const Candidate& one) { return end_of(one.file, 3) + '\n' + one.identity; },
-    [](const Candidate& one) { return end_of(one.file, 2) + '\n' + one.identity; },
-    [](const Candidate& one) { return end_of(one.file, 1) + '\n' + one.identity; },
-    [](const Candidate& one) { return one.identity + '\n' + texts_of(one); },
-    [](const Candidate& one) { return one.identity; },
-    [](const Candidate& one) { return one.file + '\n' + one.name(); },
-    [](const Candidate& one) { return one.file; },
-    [](const Candidate& one) { return one.directory(); },
-    [](const Candidate& one) { return one.name(); },
-    [](const Candidate&) { return std::string(); },  // the only ones that are left
+    [](const Candidate& candidate) { return candidate.file + '\n' + candidate.identity; },
+    [](const Candidate& candidate) { return candidate.directory() + '\n' + candidate.identity; },
+    [](const Candidate& candidate) { return candidate.identity; },
+    [](const Candidate& candidate) {
+      return path_suffix(candidate.file, 4) + '\n' + candidate.identity;
+    },
+    [](const Candidate& candidate) {
+      return path_suffix(candidate.file, 3) + '\n' + candidate.identity;
+    },
+    [](const Candidate& candidate) {
+      return path_suffix(candidate.file, 2) + '\n' + candidate.identity;
+    },
+    [](const Candidate& candidate) {
+      return path_suffix(candidate.file, 1) + '\n' + candidate.identity;
+    },
+    [](const Candidate& candidate) {
+      return candidate.identity + '\n' + concatenated_contents(candidate);
+    },
+    [](const Candidate& candidate) { return candidate.identity; },
+    [](const Candidate& candidate) { return candidate.file + '\n' + candidate.name(); },
+    [](const Candidate& candidate) { return candidate.file; },
+    [](const Candidate& candidate) { return candidate.directory(); },
+    [](const Candidate& candidate) { return candidate.name(); },
+    [](const Candidate&) { return std::string(); },  // matches if only one is left in each state
 });
 
-// What happens if several installations of a state have a trait in common.
-enum class Ties : bool { none, in_order };
+// Whether installations that share a key within one state stay unpaired, or are paired in order.
+enum class Ties : bool { leave_unpaired, pair_in_order };
 
-void pair_by(Trait trait, Ties ties, std::vector<Candidate>& old, std::vector<Candidate>& now,
-             std::vector<InstallationPair>& pairs) {
-  std::map<std::string, std::pair<std::vector<Candidate*>, std::vector<Candidate*>>> alike;
-  for (Candidate& one : old)
-    if (!one.is_paired) alike[trait(one)].first.push_back(&one);
-  for (Candidate& one : now)
-    if (!one.is_paired) alike[trait(one)].second.push_back(&one);
-  for (const auto& [value, sides] : alike) {
+void pair_by_trait(Trait trait, Ties ties, std::vector<Candidate>& old_candidates,
+                   std::vector<Candidate>& new_candidates, std::vector<InstallationPair>& pairs) {
+  std::map<std::string, std::pair<std::vector<Candidate*>, std::vector<Candidate*>>> by_trait;
+  for (Candidate& candidate : old_candidates)
+    if (!candidate.is_paired) by_trait[trait(candidate)].first.push_back(&candidate);
+  for (Candidate& candidate : new_candidates)
+    if (!candidate.is_paired) by_trait[trait(candidate)].second.push_back(&candidate);
+  for (const auto& [value, sides] : by_trait) {
     const auto& [befores, afters] = sides;
-    if (ties == Ties::none && (befores.size() != 1 || afters.size() != 1)) continue;
+    if (ties == Ties::leave_unpaired && (befores.size() != 1 || afters.size() != 1)) continue;
     for (std::size_t i = 0; i < std::min(befores.size(), afters.size()); ++i) {
       befores[i]->is_paired = afters[i]->is_paired = true;
       pairs.push_back({befores[i]->installed, afters[i]->installed});
@@ -99,55 +111,60 @@ void pair_by(Trait trait, Ties ties, std::vector<Candidate>& old, std::vector<Ca
   }
 }
 
-// By file and identity, the first installation that is made of that file.
+// Maps a file and an installation's identity to the first such installation that uses the file.
 using FileUsers = std::map<std::pair<std::string, std::string>, const ResolvedInstallation*>;
 
-FileUsers users_of_files(const std::vector<Candidate>& all) {
+FileUsers index_file_users(const std::vector<Candidate>& candidates) {
   FileUsers users;
-  for (const Candidate& one : all)
-    for (const std::string& file : one.files)
-      users.try_emplace({file, one.identity}, one.installed);
+  for (const Candidate& candidate : candidates)
+    for (const std::string& file : candidate.files)
+      users.try_emplace({file, candidate.identity}, candidate.installed);
   return users;
 }
 
-// Overlays that change nothing are one installation with their base. So one that has no partner may
-// be in the other state all the same, if its directory is.
-const ResolvedInstallation* relative_of(const Candidate& one, const FileUsers& users,
-                                        const State& other) {
-  if (!other.has_directory || !other.has_directory(one.directory())) return nullptr;
-  for (const std::string& file : one.files)
-    if (const auto user = users.find({file, one.identity}); user != users.end())
+// Returns an installation of the `other` state that shares a file and the identity with an unpaired
+// candidate, or null. An overlay that changes nothing counts as one installation with its base, so
+// the candidate may exist in that form if its directory is in the other state.
+const ResolvedInstallation* find_related_installation(const Candidate& candidate,
+                                                      const FileUsers& users, const State& other) {
+  if (!other.has_directory || !other.has_directory(candidate.directory())) return nullptr;
+  for (const std::string& file : candidate.files)
+    if (const auto user = users.find({file, candidate.identity}); user != users.end())
       return user->second;
   return nullptr;
 }
 
-// Limits that no Tempo read are not gone when one mounts them.
+// Returns true if an installation in `state` mounts these limits. Limits that used to stand alone
+// are then part of that installation, and have not been removed.
 bool is_mounted_in(const State& state, const Candidate& limits) {
-  const auto are_these = [&](const discovery::MountedLimits& mounted) {
+  const auto is_same_limits = [&](const discovery::MountedLimits& mounted) {
     return mounted.config_map == limits.installed->config_map() &&
            state.name_of(mounted.release.file) == limits.file;
   };
-  return std::ranges::any_of(state.installed.tempos, [&](const ResolvedInstallation& one) {
-    return std::ranges::any_of(one.installation.mounted_limits, are_these);
+  return std::ranges::any_of(state.installed.tempos, [&](const ResolvedInstallation& resolved) {
+    return std::ranges::any_of(resolved.installation.mounted_limits, is_same_limits);
   });
 }
 
 }  // namespace
 
 std::vector<InstallationPair> pair_installations(const State& before, const State& after) {
-  std::vector<Candidate> old = candidates_in(before);
-  std::vector<Candidate> now = candidates_in(after);
-  const FileUsers old_users = users_of_files(old);
-  const FileUsers new_users = users_of_files(now);
+  std::vector<Candidate> old_candidates = collect_candidates(before);
+  std::vector<Candidate> new_candidates = collect_candidates(after);
+  const FileUsers old_users = index_file_users(old_candidates);
+  const FileUsers new_users = index_file_users(new_candidates);
   std::vector<InstallationPair> pairs;
-  pair_by(traits.front(), Ties::in_order, old, now, pairs);
+  pair_by_trait(traits.front(), Ties::pair_in_order, old_candidates, new_candidates, pairs);
   for (const Trait trait : std::span(traits).subspan(1))
-    pair_by(trait, Ties::none, old, now, pairs);
-  for (const Candidate& one : now)
-    if (!one.is_paired) pairs.push_back({relative_of(one, old_users, before), one.installed});
-  for (const Candidate& one : old)
-    if (!one.is_paired && !is_mounted_in(after, one))
-      pairs.push_back({one.installed, relative_of(one, new_users, after)});
+    pair_by_trait(trait, Ties::leave_unpaired, old_candidates, new_candidates, pairs);
+  for (const Candidate& candidate : new_candidates)
+    if (!candidate.is_paired)
+      pairs.push_back(
+          {find_related_installation(candidate, old_users, before), candidate.installed});
+  for (const Candidate& candidate : old_candidates)
+    if (!candidate.is_paired && !is_mounted_in(after, candidate))
+      pairs.push_back(
+          {candidate.installed, find_related_installation(candidate, new_users, after)});
   return pairs;
 }
 

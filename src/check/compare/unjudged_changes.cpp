@@ -20,7 +20,7 @@
 namespace tempo_admission::check {
 namespace {
 
-std::vector<std::string> deciding_lines(std::string_view text) {
+std::vector<std::string> lines_affecting_traces(std::string_view text) {
   std::vector<std::string> lines;
   while (!text.empty()) {
     std::string line = lower_case(without_blanks_around(take_line(text)));
@@ -29,22 +29,24 @@ std::vector<std::string> deciding_lines(std::string_view text) {
   return lines;
 }
 
-// Nothing that it runs with was read: its chart is somebody's own, or its files are elsewhere.
-bool is_unread(const ResolvedInstallation& one) {
-  return one.setup.texts.empty();
+// Returns true if none of Tempo's files was read, because the chart is a custom one or the files
+// are not in the input.
+bool has_no_known_files(const ResolvedInstallation& resolved) {
+  return resolved.setup.texts.empty();
 }
 
-// By their names below the top directory, as the state names them.
+// Returns the unchecked files, as a map from the path relative to the root to the file's name.
 std::map<std::string, std::string> unjudged_files(const State& state) {
   std::map<std::string, std::string> files;
   for (const std::string& file : state.unjudged) files.emplace(state.name_of(file), file);
-  for (const ResolvedInstallation& one : state.installed.tempos) {
-    if (one.setup.gaps.empty()) continue;
-    for (const Gap& gap : one.setup.gaps)
+  for (const ResolvedInstallation& resolved : state.installed.tempos) {
+    if (resolved.setup.gaps.empty()) continue;
+    for (const Gap& gap : resolved.setup.gaps)
       if (gap.has_unread_settings) files.emplace(state.name_of(gap.place.file), gap.place.file);
-    for (const std::string& file : source_files_of(one)) {
+    for (const std::string& file : source_files_of(resolved)) {
       const std::string name = state.name_of(file);
-      if (is_unread(one) || is_encrypted(state.read(name).value_or(""))) files.emplace(name, file);
+      if (has_no_known_files(resolved) || is_encrypted(state.read(name).value_or("")))
+        files.emplace(name, file);
     }
   }
   return files;
@@ -52,14 +54,14 @@ std::map<std::string, std::string> unjudged_files(const State& state) {
 
 }  // namespace
 
-std::set<std::string> source_files_of(const ResolvedInstallation& one) {
-  const discovery::Installation& found = one.installation;
-  std::set<std::string> files{found.place.file};
-  if (found.release)
-    for (std::string& file : files_of(*found.release)) files.insert(std::move(file));
-  if (found.recipe)
-    for (std::string& file : files_of(found.recipe->release)) files.insert(std::move(file));
-  for (const Gap& gap : one.setup.gaps)
+std::set<std::string> source_files_of(const ResolvedInstallation& resolved) {
+  const discovery::Installation& installation = resolved.installation;
+  std::set<std::string> files{installation.place.file};
+  if (installation.release)
+    for (std::string& file : files_of(*installation.release)) files.insert(std::move(file));
+  if (installation.recipe)
+    for (std::string& file : files_of(installation.recipe->release)) files.insert(std::move(file));
+  for (const Gap& gap : resolved.setup.gaps)
     if (!gap.place.file.empty()) files.insert(gap.place.file);
   return files;
 }
@@ -71,7 +73,8 @@ std::vector<std::string> find_risky_unjudged_changes(const State& before, const 
   for (const auto& [name, file] : files) {
     const auto old_text = before.read(name);
     const auto new_text = after.read(name);
-    if (old_text && new_text && deciding_lines(*old_text) != deciding_lines(*new_text))
+    if (old_text && new_text &&
+        lines_affecting_traces(*old_text) != lines_affecting_traces(*new_text))
       changed.push_back(file);
   }
   return changed;

@@ -1,5 +1,5 @@
-// Changes to files that cannot be judged, such as templates and encrypted values. A look at their
-// lines keeps a loss there from passing in silence.
+// Compares files that cannot be checked, such as templates and encrypted values, line by line, so
+// that a change that loses traces does not go unnoticed there.
 #pragma once
 
 #include <set>
@@ -10,11 +10,11 @@
 
 namespace tempo_admission::check {
 
-// The files that the installation is declared in, and those of its values.
-[[nodiscard]] std::set<std::string> source_files_of(const ResolvedInstallation& one);
+// Returns the files that declare the installation, hold its Helm values, or contain its gaps.
+[[nodiscard]] std::set<std::string> source_files_of(const ResolvedInstallation& resolved);
 
-// The files of both states that are not judged, and in which a line about retention, storage or
-// multitenancy differs. The names are those of `after`.
+// Returns the unchecked files that exist in both states and differ in a line about retention,
+// storage or multitenancy. It uses the file names of `after`.
 [[nodiscard]] std::vector<std::string> find_risky_unjudged_changes(const State& before,
                                                                    const State& after);
 

@@ -19,32 +19,32 @@ namespace tempo_admission::check {
 void report_unpinned_images(const CheckOptions& options, const CheckForVersion& check_for_version,
                             const policy::FindingCollector& collector, CheckReport& report) {
   std::map<tempo::Version, CheckReport> reports;
-  for (const discovery::Installation* one : options.installations) {
-    const auto is_read = [one](const CheckResult& result) {
-      return installation_reads_file(*one, result);
+  for (const discovery::Installation* installation : options.installations) {
+    const auto is_own_file = [installation](const CheckResult& result) {
+      return installation_reads_file(*installation, result);
     };
-    const auto runs = [&](tempo::Version minor) {
+    const auto runs_with_version = [&](tempo::Version minor) {
       if (!reports.contains(minor)) reports[minor] = check_for_version(newest_patch_of(minor));
       return std::ranges::none_of(reports[minor].results, [&](const CheckResult& result) {
-        return result.tempo_runs == false && is_read(result);
+        return result.tempo_runs == false && is_own_file(result);
       });
     };
-    const discovery::WorkloadContainer* reader = find_unpinned_container(*one);
-    const auto result = std::ranges::find_if(report.results, is_read);
+    const discovery::WorkloadContainer* reader = find_unpinned_container(*installation);
+    const auto result = std::ranges::find_if(report.results, is_own_file);
     if (reader == nullptr || options.tempo.version || result == report.results.end()) continue;
     const std::span minors(tempo::known_versions.begin(),
                            std::ranges::upper_bound(tempo::known_versions, version_of_latest));
-    const auto working = std::find_if(minors.rbegin(), minors.rend(), runs);
+    const auto working = std::find_if(minors.rbegin(), minors.rend(), runs_with_version);
     if (working == minors.rbegin() || working == minors.rend()) continue;
-    ReportedFinding found;
-    found.finding = {
+    ReportedFinding reported;
+    reported.finding = {
         "check", policy::Mode::warn, {}, unpinned_image_diagnostic({}, newest_patch_of(*working))};
-    found.file = reader->place.file;
-    found.in_file = Position{reader->place.line, 1};
-    if (options.installations.size() > 1) found.installations = {one->place.text()};
-    // It comes first, because it explains the others.
+    reported.file = reader->place.file;
+    reported.in_file = Position{reader->place.line, 1};
+    if (options.installations.size() > 1) reported.installations = {installation->place.text()};
+    // Move the warning to the front, because it explains the other findings.
     auto& findings = result->findings;
-    if (collector.add(std::move(found), *result))
+    if (collector.add(std::move(reported), *result))
       std::rotate(findings.begin(), findings.end() - 1, findings.end());
   }
 }

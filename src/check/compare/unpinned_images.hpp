@@ -1,4 +1,4 @@
-// Images that any pull upgrades.
+// Checks images without a fixed version, which any pull can upgrade.
 #pragma once
 
 #include <functional>
@@ -9,11 +9,11 @@
 
 namespace tempo_admission::check {
 
-// The report on the same texts for another version of Tempo.
+// Checks the same files again for another version of Tempo.
 using CheckForVersion = std::function<CheckReport(tempo::Version)>;
 
-// Warns of each image without a version whose files stop the Tempo of 'latest', but not an older
-// one.
+// Warns about each unpinned image if its files work with an older Tempo, but not with the version
+// that the tag 'latest' points to.
 void report_unpinned_images(const CheckOptions& options, const CheckForVersion& check_for_version,
                             const policy::FindingCollector& collector, CheckReport& report);
 

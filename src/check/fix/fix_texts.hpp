@@ -1,4 +1,5 @@
-// Corrects texts, hands them over, and reports what is left.
+// Applies automatic fixes to files, passes them to a `FixTarget`, and reports the remaining
+// findings.
 #pragma once
 
 #include <functional>
@@ -8,9 +9,9 @@
 
 namespace tempo_admission::check {
 
-// What a fix asks about texts.
+// The callbacks with which fix_texts() evaluates files.
 struct Checks {
-  std::function<CheckRun(const CheckOptions&, std::vector<NamedText>)> check;  // an ordinary one
+  std::function<CheckRun(const CheckOptions&, std::vector<NamedText>)> check;
   std::function<bool(const std::vector<NamedText>& before, const std::vector<NamedText>& after)>
       loses_traces;
 };
@@ -18,7 +19,7 @@ struct Checks {
 [[nodiscard]] CheckRun fix_texts(const CheckOptions& options, std::vector<NamedText> texts,
                                  const Checks& checks, const FixTarget& target);
 
-// The report on the texts as fix_texts() would leave them.
+// Returns the report that the files would get after fix_texts(), without writing anything.
 [[nodiscard]] CheckReport report_after_fix(const CheckOptions& options,
                                            std::vector<NamedText> texts, const Checks& checks);
 

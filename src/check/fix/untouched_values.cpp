@@ -20,33 +20,36 @@
 namespace tempo_admission::check {
 namespace {
 
-// A key, a scalar, or the start of a document or of a list's item.
-struct Untouched {
+// A token that no edit touches: a key, a scalar, or the start of a document or of a list item.
+struct UntouchedToken {
   std::size_t depth = 0;
-  std::string written;
-  bool has_value = false;  // of a key
+  std::string spelling;
+  bool has_value = false;  // only used for keys
 
-  // A key may gain a value, as an empty `annotations:` does. One that loses it becomes a null,
-  // which clears Tempo's defaults.
-  [[nodiscard]] bool is_kept_as(const Untouched& after) const {
-    return depth == after.depth && written == after.written && (after.has_value || !has_value);
+  // Returns true if `after` is the same token. A key may gain a value, as an empty `annotations:`
+  // does. It must not lose its value, because the resulting null would clear Tempo's defaults.
+  [[nodiscard]] bool is_preserved_in(const UntouchedToken& after) const {
+    return depth == after.depth && spelling == after.spelling && (after.has_value || !has_value);
   }
 };
 
-// `{a: ${B}}` is YAML only after Tempo has expanded it; `{a: $(B)}` is YAML as it is.
-std::string with_plain_references(std::string text) {
-  for (auto at = text.find("${"); at != std::string::npos; at = text.find("${", at)) {
-    text[at + 1] = '(';
-    at = text.find_first_of("{}\r\n", at);
-    if (at != std::string::npos && text[at] == '}') text[at] = ')';
+// Replaces each `${B}` with `$(B)`, so that the file can be parsed. For example, `{a: ${B}}` is not
+// valid YAML until Tempo has expanded the variable.
+std::string mask_variable_braces(std::string text) {
+  for (auto offset = text.find("${"); offset != std::string::npos;
+       offset = text.find("${", offset)) {
+    text[offset + 1] = '(';
+    offset = text.find_first_of("{}\r\n", offset);
+    if (offset != std::string::npos && text[offset] == '}') text[offset] = ')';
   }
   return text;
 }
 
-// Only the first one if a later one cannot be read: Tempo does not look at them.
-std::optional<std::vector<yaml::Document>> documents_of(std::string_view text) {
+// Parses all YAML documents. If a later document is invalid, returns only the first one, because
+// Tempo ignores the others. Returns nullopt if the first one is invalid.
+std::optional<std::vector<yaml::Document>> parse_yaml_documents(std::string_view text) {
   constexpr yaml::Limits limits{.max_bytes = 512U << 20, .max_nodes = 32'000'000};
-  if (auto all = yaml::read_all(text, limits)) return *std::move(all);
+  if (auto all_documents = yaml::read_all(text, limits)) return *std::move(all_documents);
   auto first = yaml::read(text, limits);
   if (!first) return std::nullopt;
   std::vector<yaml::Document> documents;
@@ -54,25 +57,27 @@ std::optional<std::vector<yaml::Document>> documents_of(std::string_view text) {
   return documents;
 }
 
-bool is_written_scalar(const yaml::Node& node) {
+bool is_non_alias_scalar(const yaml::Node& node) {
   return node.kind() == yaml::NodeKind::scalar && !node.is_alias();
 }
 
-bool is_left_out(const yaml::Node& node) {
-  return is_written_scalar(node) && node.text().empty() && node.style() == yaml::ScalarStyle::plain;
+bool is_omitted_value(const yaml::Node& node) {
+  return is_non_alias_scalar(node) && node.text().empty() &&
+         node.style() == yaml::ScalarStyle::plain;
 }
 
-// What decides the meaning of a node, apart from its children.
-std::string written_form(const yaml::Node& node) {
+// Returns a string with everything that determines the node's meaning, except its children.
+std::string node_signature(const yaml::Node& node) {
   if (node.is_alias()) return '*' + std::string(node.anchor());
-  const bool is_string = is_written_scalar(node) && node.style() != yaml::ScalarStyle::plain;
+  const bool is_string = is_non_alias_scalar(node) && node.style() != yaml::ScalarStyle::plain;
   return std::string(node.tag()) + (is_string ? '"' : ' ') + std::string(node.text());
 }
 
-// Exact for those in which an edit can be: literal blocks, and scalars on one line without escapes.
+// Returns the position just past the node. It is exact only for the nodes that can be edited:
+// literal blocks, and single-line scalars without escape sequences.
 Position end_of_node(const yaml::Node& node) {
   const auto [line, column] = node.written_at();
-  if (!is_written_scalar(node)) return {line, column + 1};
+  if (!is_non_alias_scalar(node)) return {line, column + 1};
   const auto text = node.text();
   if (node.style() == yaml::ScalarStyle::literal) {
     const auto lines = std::ranges::count(text, '\n') + (text.ends_with('\n') ? 0 : 1);
@@ -83,31 +88,31 @@ Position end_of_node(const yaml::Node& node) {
 
 class UntouchedReader {
  public:
-  explicit UntouchedReader(const MarkedText& marked) : text_(with_plain_references(marked.text)) {
+  explicit UntouchedReader(const MarkedText& marked) : text_(mask_variable_braces(marked.text)) {
     const LineIndex lines(text_);
     for (const auto& [begin, end] : marked.edited)
       edited_.emplace_back(lines.position(begin), lines.position(end));
   }
 
-  // nullopt if the text is not YAML. Call it once.
-  std::optional<std::vector<Untouched>> read() {
+  // Returns the untouched tokens, or nullopt if the file is not valid YAML. Call it only once.
+  std::optional<std::vector<UntouchedToken>> read() {
     if (!add_text(text_, {}, 0)) return std::nullopt;
-    return std::move(found_);
+    return std::move(tokens_);
   }
 
  private:
-  // The file, or a string in it.
+  // The YAML that is being read: the file itself, or a string that is embedded in it.
   struct Source {
     LineIndex lines;
     yaml::TextOrigin origin;
   };
 
   bool add_text(std::string_view text, yaml::TextOrigin origin, std::size_t depth) {
-    const auto documents = documents_of(text);
+    const auto documents = parse_yaml_documents(text);
     if (!documents) return false;
     const Source source{LineIndex(text), std::move(origin)};
     for (const yaml::Document& document : *documents) {
-      if (&document != &documents->front()) found_.push_back({depth, "---"});
+      if (&document != &documents->front()) tokens_.push_back({depth, "---"});
       if (document.root()) add_node(document.root(), source, depth);
     }
     return true;
@@ -121,15 +126,15 @@ class UntouchedReader {
                                     ? node.entry(i)
                                     : yaml::Entry{.key = {}, .value = node.item(i)};
       if (key && is_touched(key, source)) continue;
-      if (key) found_.push_back({depth, ':' + written_form(key), !is_left_out(value)});
-      if (!key && !is_touched(value, source)) found_.push_back({depth, "-"});
+      if (key) tokens_.push_back({depth, ':' + node_signature(key), !is_omitted_value(value)});
+      if (!key && !is_touched(value, source)) tokens_.push_back({depth, "-"});
       add_node(value, source, depth + 1);
     }
   }
 
   void add_scalar(const yaml::Node& node, const Source& source, std::size_t depth) {
-    if (is_left_out(node)) return;
-    if (!is_touched(node, source)) return found_.push_back({depth, written_form(node)});
+    if (is_omitted_value(node)) return;
+    if (!is_touched(node, source)) return tokens_.push_back({depth, node_signature(node)});
     // Only a string with a colon can hold keys.
     if (node.is_alias() || node.text().find(':') == std::string_view::npos) return;
     if (node.style() == yaml::ScalarStyle::plain) return;
@@ -138,20 +143,20 @@ class UntouchedReader {
   }
 
   [[nodiscard]] bool is_touched(const yaml::Node& node, const Source& source) const {
-    const auto in_file = [&](Position at) {
-      return Position{at.line + source.origin.lines,
-                      at.column == 0 ? 0 : at.column + source.origin.columns};
+    const auto to_file_position = [&](Position position) {
+      return Position{position.line + source.origin.lines,
+                      position.column == 0 ? 0 : position.column + source.origin.columns};
     };
-    const auto edit =
-        std::ranges::lower_bound(edited_, in_file(node.written_at()), {}, &Edited::second);
-    return edit != edited_.end() && edit->first < in_file(end_of_node(node));
+    const auto edit = std::ranges::lower_bound(edited_, to_file_position(node.written_at()), {},
+                                               &EditedRange::second);
+    return edit != edited_.end() && edit->first < to_file_position(end_of_node(node));
   }
 
-  using Edited = std::pair<Position, Position>;
+  using EditedRange = std::pair<Position, Position>;
 
   std::string text_;
-  std::vector<Edited> edited_;
-  std::vector<Untouched> found_;
+  std::vector<EditedRange> edited_;
+  std::vector<UntouchedToken> tokens_;
 };
 
 }  // namespace
@@ -160,7 +165,7 @@ bool have_same_untouched_values(const MarkedText& before, const MarkedText& afte
   const auto old_values = UntouchedReader(before).read();
   const auto new_values = UntouchedReader(after).read();
   return old_values && new_values &&
-         std::ranges::equal(*old_values, *new_values, &Untouched::is_kept_as);
+         std::ranges::equal(*old_values, *new_values, &UntouchedToken::is_preserved_in);
 }
 
 }  // namespace tempo_admission::check

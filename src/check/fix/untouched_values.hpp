@@ -1,5 +1,4 @@
-// Reads a text before and after its edits, and compares what they were not meant to change. Knows
-// nothing of findings.
+// Verifies that edits to a YAML file did not change any value that they were not meant to change.
 #pragma once
 
 #include <cstddef>
@@ -8,7 +7,8 @@
 
 namespace tempo_admission::check {
 
-// A text, and the bytes of it that edits replace or wrote: ascending, without overlap.
+// A file's contents, and the byte ranges that edits replace or have written. The ranges are sorted
+// and do not overlap.
 struct MarkedText {
   struct Range {
     std::size_t begin = 0;
@@ -18,9 +18,10 @@ struct MarkedText {
   std::vector<Range> edited;
 };
 
-// True if both are YAML with the same documents, keys and values in the same order and nesting,
-// apart from those that an edit touches and what is below a key that it touches. YAML inside an
-// edited string is compared in the same way. Linear but for a binary search per value.
+// Returns true if both are valid YAML with the same documents, keys and values, in the same order
+// and nesting. Nodes that an edit touches, and everything below an edited key, are ignored. YAML
+// that is embedded in an edited string is compared in the same way. Takes linear time, plus one
+// binary search per value.
 [[nodiscard]] bool have_same_untouched_values(const MarkedText& before, const MarkedText& after);
 
 }  // namespace tempo_admission::check

@@ -46,68 +46,76 @@ constexpr std::array<JudgedKind, 5> judged_kinds = {{
     {"tempo.grafana.com/v1alpha1", "TempoMonolithic", {"metadata", "spec"}},
 }};
 
-// Other APIs may have kinds of the same name, but the group of a custom resource contains a dot.
-// If both kind and apiVersion differ, the file belongs to another program.
-bool is_meant(const JudgedKind& known, std::string_view api_version, std::string_view kind) {
-  if (equals_ignoring_case(api_version, known.api_version)) return is_one_slip(kind, known.kind);
-  return kind == known.kind && api_version.find('.') == std::string_view::npos;
+// Returns true if `api_version` and `kind` match `supported`, allowing a typo in one of the two. An
+// apiVersion with a dot is not treated as a typo, because it belongs to a custom resource, which
+// may have a kind of the same name.
+bool is_close_to_kind(const JudgedKind& supported, std::string_view api_version,
+                      std::string_view kind) {
+  if (equals_ignoring_case(api_version, supported.api_version))
+    return is_one_slip(kind, supported.kind);
+  return kind == supported.kind && api_version.find('.') == std::string_view::npos;
 }
 
-// The field that `key` was meant to be; empty if it is correct, or not close to any.
-std::string_view meant_field(const JudgedKind& known, std::string_view key) {
-  if (known.kind == "ConfigMap" && key == "stringData") return "data";
-  for (const std::string_view field : known.fields)
+// Returns the field that `key` is a misspelling of, or "" if `key` is correct or not close to any
+// field.
+std::string_view suggest_field_name(const JudgedKind& supported, std::string_view key) {
+  if (supported.kind == "ConfigMap" && key == "stringData") return "data";
+  for (const std::string_view field : supported.fields)
     if (!field.empty() && key != field && is_one_slip(key, field)) return field;
   return {};
 }
 
-Diagnostic unknown_name(const FindingInfo& info, const std::string& what,
-                        const std::string& written, const yaml::Node& node) {
+Diagnostic unknown_name_error(const FindingInfo& info, const std::string& noun,
+                              const std::string& spelling, const yaml::Node& node) {
   constexpr std::size_t max_shown_bytes = 64;
   return diagnostic(info, node ? node.written_at() : Position{},
-                    "unknown " + what + " '" + shortened_to_bytes(written, max_shown_bytes) +
+                    "unknown " + noun + " '" + shortened_to_bytes(spelling, max_shown_bytes) +
                         "': the API server refuses the object");
 }
 
-// Only ConfigMaps and Secrets have `data` in v1. Which of them was meant is not guessed: a Secret
-// must not be shown or edited as a ConfigMap.
+// Reports an unknown kind that has `data`, which in v1 only ConfigMaps and Secrets have. It does
+// not guess between the two, because a Secret must not be shown or edited as a ConfigMap.
 std::vector<Diagnostic> refuse_other_kind_with_data(const yaml::Value& object) {
   const bool has_data = find_member(object, "data") || find_member(object, "binaryData");
   if (!has_data || text_of(object, "apiVersion") != "v1") return {};
-  Diagnostic error = unknown_name(code::manifest_unknown_kind, "kind", text_of(object, "kind"),
-                                  find_member(object, "kind")->source);
+  Diagnostic error =
+      unknown_name_error(code::manifest_unknown_kind, "kind", text_of(object, "kind"),
+                         find_member(object, "kind")->source);
   error.hint = "write ConfigMap or Secret";
   return {std::move(error)};
 }
 
-// Replaces `written`, which is at `node` in the file, by `meant`.
-Diagnostic respell(const FindingInfo& info, const std::string& what, std::string& written,
-                   std::string_view meant, const yaml::Node& node, const LineIndex& lines) {
-  Diagnostic error = unknown_name(info, what, written, node);
-  error.hint = "did you mean '" + std::string(meant) + "'?";
+// Replaces `spelling` with `intended`, and returns an error with an edit that does the same at
+// `node` in the file.
+Diagnostic correct_name(const FindingInfo& info, const std::string& noun, std::string& spelling,
+                        std::string_view intended, const yaml::Node& node, const LineIndex& lines) {
+  Diagnostic error = unknown_name_error(info, noun, spelling, node);
+  error.hint = "did you mean '" + std::string(intended) + "'?";
   if (node)
-    if (auto edit = yaml::replace_scalar(lines, error.position, {written, std::string(meant)}))
+    if (auto edit = yaml::replace_scalar(lines, error.position, {spelling, std::string(intended)}))
       error.edits.push_back(*std::move(edit));
-  written = meant;
+  spelling = intended;
   return error;
 }
 
-std::optional<Diagnostic> unquote(yaml::Value& port, const std::string& key,
-                                  const LineIndex& lines) {
+std::optional<Diagnostic> unquote_port(yaml::Value& port, const std::string& key,
+                                       const LineIndex& lines) {
   const std::string text = text_of(port, key);
   if (text.empty() || text.size() > 5 || text.find_first_not_of("0123456789") != std::string::npos)
     return std::nullopt;
   yaml::Value& value = *find_member(port, key);
   const std::int64_t number = std::stoi(text);
-  const Position at = value.source ? value.source.written_at() : Position{};
+  const Position position = value.source ? value.source.written_at() : Position{};
   Diagnostic error =
-      diagnostic(code::manifest_quoted_port, at,
+      diagnostic(code::manifest_quoted_port, position,
                  "'" + key + "' is the string '" + text + "': the API server refuses the object",
                  "write " + std::to_string(number) + " without quotes");
-  const auto written = at.known() ? skip_code_points(lines.line(at.line), at.column - 1) : "";
-  if (written.starts_with(in_quotes(text, '"')) || written.starts_with(in_quotes(text)))
-    error.edits.push_back(
-        {at, {at.line, at.column + code_points_in(text) + 2}, std::to_string(number)});
+  const auto raw_text =
+      position.known() ? skip_code_points(lines.line(position.line), position.column - 1) : "";
+  if (raw_text.starts_with(in_quotes(text, '"')) || raw_text.starts_with(in_quotes(text)))
+    error.edits.push_back({position,
+                           {position.line, position.column + code_points_in(text) + 2},
+                           std::to_string(number)});
   value.scalar = number;
   return error;
 }
@@ -117,26 +125,27 @@ std::optional<Diagnostic> unquote(yaml::Value& port, const std::string& key,
 std::vector<Diagnostic> correct_spelling(yaml::Value& object, const LineIndex& lines) {
   const std::string api_version = text_of(object, "apiVersion");
   const std::string kind = text_of(object, "kind");
-  const auto known = std::ranges::find_if(
-      judged_kinds, [&](const JudgedKind& row) { return is_meant(row, api_version, kind); });
-  if (known == judged_kinds.end()) return refuse_other_kind_with_data(object);
+  const auto supported = std::ranges::find_if(judged_kinds, [&](const JudgedKind& row) {
+    return is_close_to_kind(row, api_version, kind);
+  });
+  if (supported == judged_kinds.end()) return refuse_other_kind_with_data(object);
   std::vector<Diagnostic> errors;
-  const auto correct = [&](const char* key, std::string_view meant) {
+  const auto correct = [&](const char* key, std::string_view intended) {
     yaml::Value& value = *find_member(object, key);
-    if (auto& written = std::get<std::string>(value.scalar); written != meant)
+    if (auto& spelling = std::get<std::string>(value.scalar); spelling != intended)
       errors.push_back(
-          respell(code::manifest_unknown_kind, key, written, meant, value.source, lines));
+          correct_name(code::manifest_unknown_kind, key, spelling, intended, value.source, lines));
   };
-  correct("apiVersion", known->api_version);
-  correct("kind", known->kind);
+  correct("apiVersion", supported->api_version);
+  correct("kind", supported->kind);
   for (yaml::Member& member : object.members) {
-    const auto meant = meant_field(*known, member.key);
-    if (meant.empty()) continue;
-    const bool is_taken = find_member(object, meant) != nullptr;
+    const auto intended = suggest_field_name(*supported, member.key);
+    if (intended.empty()) continue;
+    const bool is_duplicate = find_member(object, intended) != nullptr;
     std::string key = member.key;
     errors.push_back(
-        respell(code::manifest_unknown_field, "field", key, meant, member.written, lines));
-    if (is_taken)
+        correct_name(code::manifest_unknown_field, "field", key, intended, member.written, lines));
+    if (is_duplicate)
       errors.back().edits.clear();
     else
       member.key = std::move(key);
@@ -153,7 +162,7 @@ std::vector<Diagnostic> unquote_ports(yaml::Value& object, const LineIndex& line
   std::vector<Diagnostic> errors;
   for (yaml::Value& port : ports->items)
     for (const char* const key : {"port", "targetPort", "nodePort"})
-      if (auto error = unquote(port, key, lines)) errors.push_back(*std::move(error));
+      if (auto error = unquote_port(port, key, lines)) errors.push_back(*std::move(error));
   return errors;
 }
 
@@ -162,7 +171,7 @@ std::size_t data_bytes(const yaml::Value& object) {
   if (text_of(object, "apiVersion") != "v1" || (kind != "ConfigMap" && kind != "Secret")) return 0;
   const std::string_view encoded = kind == "Secret" ? "data" : "binaryData";
   const std::string_view plain = kind == "Secret" ? "stringData" : "data";
-  std::map<std::string_view, std::size_t> sizes;  // a key of stringData replaces that of data
+  std::map<std::string_view, std::size_t> sizes;  // for equal keys, stringData overrides data
   for (const std::string_view field : {encoded, plain}) {
     const yaml::Value* const entries = find_member(object, field);
     if (entries == nullptr) continue;

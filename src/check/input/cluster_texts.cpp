@@ -32,7 +32,8 @@ std::vector<NamedText> to_named_texts(Manifests manifests) {
   return texts;
 }
 
-// The file may also be in another source of a projected volume, or have a variable in its path.
+// Returns false if another source of a projected volume could provide the file, or if its path
+// contains a variable.
 bool is_missing_config_map_file(const discovery::Installation& installation, const Gap& gap) {
   for (const discovery::WorkloadContainer& reader : installation.readers)
     for (const auto& [path, object, source, is_sub_path] : reader.mounts)

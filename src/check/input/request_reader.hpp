@@ -1,4 +1,4 @@
-// The request that an API server would send for a subject.
+// Builds the admission request that an API server would send for a `Subject`.
 #pragma once
 
 #include <cstddef>
@@ -11,22 +11,23 @@
 
 namespace tempo_admission::check {
 
-// The name of the request's object, or its generateName.
+// Returns the name of the request's object, or its generateName if it has no name.
 [[nodiscard]] std::string name_of(const kube::AdmissionRequest& request);
 
 // Not thread-safe.
 class RequestReader {
  public:
-  // Both requests borrow the arguments, and are valid until the next one is read. `json` is the
-  // creation's object, perhaps patched. Error: why the server would not answer 200.
+  // Parses `json`, which is the object of `creation`, possibly patched. Every request that this
+  // class returns refers to the arguments, and is valid until the next call. An error explains why
+  // the webhook would not answer with HTTP 200.
   [[nodiscard]] Result<kube::AdmissionRequest> read(const Creation& creation,
                                                     const std::string& json);
   [[nodiscard]] Result<kube::AdmissionRequest> read_review(const std::string& json);
-  // For a subject that is a creation or a review.
+  // `subject` must be a `Creation` or an AdmissionReview.
   [[nodiscard]] Result<kube::AdmissionRequest> read(const Subject& subject);
 
  private:
-  // An object may be nested as deep as it may be inside a review, two levels down.
+  // In an AdmissionReview, the object is two levels deep, which counts toward the depth limit.
   static constexpr std::size_t review_nesting_depth = 2;
 
   kube::JsonReader reviews_;
