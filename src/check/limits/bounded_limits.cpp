@@ -23,7 +23,7 @@
 namespace tempo_admission::check {
 namespace {
 
-BoundedLimit with_number(std::string_view path, const Limit& limit) {
+BoundedLimit to_bounded_limit(std::string_view path, const Limit& limit) {
   if (limit.from == Limit::From::unknown) return {limit.text, std::nullopt};
   const double number =
       limit.value.is_number() ? limit.value.get<double>() : static_cast<double>(limit.size);
@@ -33,7 +33,8 @@ BoundedLimit with_number(std::string_view path, const Limit& limit) {
   return {limit.text, number};
 }
 
-// A tenant without processors generates nothing, so an omitted cap does not make it unlimited.
+// Returns a tenant's limit. If the tenant has no metrics-generator processors, an omitted generator
+// limit is shown as "no processors" and not as "unlimited", because nothing is generated.
 BoundedLimit limit_of_tenant(const TenantLimits& limits, const std::string& tenant,
                              std::string_view path) {
   const Limit& limit = limits.of(tenant, path);
@@ -45,7 +46,7 @@ BoundedLimit limit_of_tenant(const TenantLimits& limits, const std::string& tena
     if (processors.from != Limit::From::unknown && processors.value.empty())
       return {"no processors", std::nullopt};
   }
-  return with_number(path, limit);
+  return to_bounded_limit(path, limit);
 }
 
 std::vector<std::string> fields_to_show(
@@ -62,8 +63,8 @@ std::vector<std::string> fields_to_show(
 std::string release_name(const discovery::Installation& tempo) {
   const std::string label = "app.kubernetes.io/instance";
   for (const discovery::WorkloadContainer& reader : tempo.readers)
-    for (const std::string& of_pod : reader.labels)
-      if (of_pod.starts_with(label + '=')) return of_pod.substr(label.size() + 1);
+    for (const std::string& pod_label : reader.labels)
+      if (pod_label.starts_with(label + '=')) return pod_label.substr(label.size() + 1);
   for (const discovery::TempoFile& file : tempo.files)
     if (file.labels.contains(label)) return file.labels.at(label);
   return tempo.name;
@@ -76,8 +77,8 @@ bool is_single_tenant(const policy::Policy& policy, const CheckOptions& options,
   return !multitenancy.is_on && multitenancy.missing.empty();
 }
 
-BoundedTable bounded_table(const policy::Policy& policy, const CheckOptions& options,
-                           const ResolvedInstallation& tempo) {
+BoundedTable build_bounded_table(const policy::Policy& policy, const CheckOptions& options,
+                                 const ResolvedInstallation& tempo) {
   TenantLimits limits = compute_tenant_limits(policy, options.tempo, tempo);
   std::vector<std::string> names;
   for (const auto& [name, block] : limits.tenants) names.push_back(name);
@@ -113,7 +114,7 @@ std::vector<BoundedTable> bounded_limits(const policy::Policy& policy, const Che
                                          const std::vector<ResolvedInstallation>& tempos) {
   std::vector<BoundedTable> tables;
   for (const ResolvedInstallation& tempo : tempos)
-    tables.push_back(bounded_table(policy, options, tempo));
+    tables.push_back(build_bounded_table(policy, options, tempo));
   return tables;
 }
 

@@ -25,13 +25,16 @@ namespace {
 
 using tempo::FieldValue;
 using Units = std::initializer_list<DurationUnit>;
-const Units of_size = {{" MB", 1'000'000}, {" MiB", 1U << 20}, {" kB", 1'000}, {" B", 1}};
-const Units of_go = {{"s", second}, {"ms", millisecond}, {"\u00b5s", microsecond}, {"ns", 1}};
+const Units byte_units = {{" MB", 1'000'000}, {" MiB", 1U << 20}, {" kB", 1'000}, {" B", 1}};
+const Units go_duration_units = {
+    {"s", second}, {"ms", millisecond}, {"\u00b5s", microsecond}, {"ns", 1}};
 
-// As Duration.String() of Go: "720h0m0s", "1.5s".
+// Formats nanoseconds like Go's Duration.String(), for example "720h0m0s" or "1.5s".
 std::string go_duration_text(std::uint64_t size) {
-  const auto fits = [size](const auto& one) { return size >= one.nanoseconds || size == 0; };
-  const auto [name, unit] = *std::ranges::find_if(of_go, fits);
+  const auto fits = [size](const auto& candidate) {
+    return size >= candidate.nanoseconds || size == 0;
+  };
+  const auto [name, unit] = *std::ranges::find_if(go_duration_units, fits);
   std::string fraction = '.' + std::to_string(unit + (size % unit)).substr(1);
   fraction.erase(fraction.find_last_not_of(".0") + 1);
   return (size < hour ? "" : std::to_string(size / hour) + 'h') +
@@ -39,14 +42,14 @@ std::string go_duration_text(std::uint64_t size) {
          std::to_string(size % minute / unit) + fraction + std::string(name);
 }
 
-// Writes the text in the largest unit that loses nothing.
+// Stores a size or a duration in `limit`. Its text uses the largest unit that needs no rounding.
 void set_quantity(std::int64_t number, bool is_time, Limit& limit) {
   const auto bits = static_cast<std::uint64_t>(number), size = number < 0 ? 0 - bits : bits;
   const std::string sign = number < 0 ? "-" : "";
   limit.size = size;
   if (size > 0)
     limit.text = sign + (is_time ? format_in_largest_unit(size, display_duration_units)
-                                 : format_in_largest_unit(size, of_size));
+                                 : format_in_largest_unit(size, byte_units));
   if (is_time) limit.value = sign + go_duration_text(size);
 }
 
@@ -55,8 +58,11 @@ std::string_view text_of_zero(std::string_view path) {
   return path.find(".max_") != path.npos ? "none" : "0";
 }
 
-Limit limit_of(std::string_view path, const FieldValue& field, Limit::From from) {
-  Limit limit{from, std::visit([](auto& one) { return nlohmann::json(one); }, field.value), {}};
+Limit make_limit(std::string_view path, const FieldValue& field, Limit::From from) {
+  Limit limit{
+      from,
+      std::visit([](auto& alternative) { return nlohmann::json(alternative); }, field.value),
+      {}};
   std::vector<std::string> texts;
   for (nlohmann::json& item : limit.value) {
     if (item.is_string() && !tempo::may_repeat(item.get<std::string>())) item = "<redacted>";
@@ -79,13 +85,14 @@ FieldValue zero_value(std::string_view path) {
   return {.value = std::vector<std::string>(), .text = {}, .position = {}};
 }
 
-// Reading a zero takes up to four parses, and a table asks for it once for each tenant.
-const FieldValue& zero_of_limit(std::string_view path) {
+// Returns the zero value of a limit. It is cached, because finding it takes up to four parses, and
+// a table needs it for every tenant.
+const FieldValue& cached_zero_value(std::string_view path) {
   static const auto zeros = [] {
-    std::map<std::string_view, FieldValue> all;
+    std::map<std::string_view, FieldValue> zero_by_path;
     for (const std::string_view limit : tempo::known_fields())
-      all.emplace(limit, zero_value(limit));
-    return all;
+      zero_by_path.emplace(limit, zero_value(limit));
+    return zero_by_path;
   }();
   return zeros.at(path);
 }
@@ -100,12 +107,12 @@ Limit::From origin_of(const tempo::Setting& setting) {
 }  // namespace
 
 Limit limit_from_setting(std::string_view path, const tempo::Setting& setting) {
-  FieldValue field = zero_of_limit(path);
+  FieldValue field = cached_zero_value(path);
   const bool is_digest = setting.origin == tempo::Setting::Origin::file && setting.value &&
                          setting.value->index() != field.value.index();
   if (!setting.is_known() || is_digest) return {};
   if (setting.value) field.value = *setting.value;
-  return limit_of(path, field, origin_of(setting));
+  return make_limit(path, field, origin_of(setting));
 }
 
 // In JSON, an unlimited retention is Go's longest duration, so that it is still a duration.

@@ -1,4 +1,4 @@
-// A tenant's limit in the units that people read, and as JSON.
+// Converts a setting to a `Limit`, which has its value both as human-readable text and as JSON.
 #pragma once
 
 #include <string_view>
@@ -7,11 +7,11 @@
 
 namespace tempo_admission::check {
 
-// The limit at this path with the value of the setting, and without a place. It is unknown if the
-// setting is, or has only the digest of a map or a list of blocks.
+// Converts the setting of the limit at `path`, without filling in its location. The result is
+// unknown if the setting is unknown, or holds only the digest of a mapping or a list of mappings.
 [[nodiscard]] Limit limit_from_setting(std::string_view path, const tempo::Setting& setting);
 
-// The same for a retention, which may be unlimited.
+// Like limit_from_setting(), for a retention, which may be unlimited.
 [[nodiscard]] Limit retention_from_setting(tempo::Setting setting);
 
 inline constexpr std::string_view retention_limit = "compaction.block_retention";

@@ -26,19 +26,22 @@
 namespace tempo_admission::check {
 namespace {
 
-// A map is the list of its keys, and each entry is a field of its own.
+// Turns each "KEY" of a map setting into "KEY: VALUE". The setting lists only the keys, and the
+// values are separate fields of the tenant.
 void add_values_of_map(const tempo::Tenant& block, const tempo::Field& map,
                        tempo::Setting& setting) {
   for (std::string& key : std::get<std::vector<std::string>>(setting.value.value()))
     if (const auto* entry = block.field(map.path + '.' + key)) key += ": " + entry->value.text;
 }
 
-// A block that is not in the file stands for one without a retention.
-const tempo::Setting& retention_for(const tempo::Tenant* block, const tempo::Retentions& all) {
+// Returns the retention of a tenant with the entry `block`, or without an entry if it is null. An
+// entry that has no position in the file is treated as one that omits the retention.
+const tempo::Setting& retention_for(const tempo::Tenant* block,
+                                    const tempo::Retentions& retentions) {
   static const tempo::TenantBlock without_retention;
-  if (block == nullptr) return all.retention_for_block(&all.defaults);
-  return all.retention_for_block(block->position.known() ? all.find_tenant_block(block->name)
-                                                         : &without_retention);
+  if (block == nullptr) return retentions.retention_for_block(&retentions.defaults);
+  return retentions.retention_for_block(
+      block->position.known() ? retentions.find_tenant_block(block->name) : &without_retention);
 }
 
 }  // namespace
@@ -56,10 +59,10 @@ PossibleConfigs::PossibleConfigs(const ResolvedInstallation& installed,
   process_.legacy_overrides =
       tempo::EffectiveConfig({.containers = process_.containers}).allows_flat_tenants();
   read_overrides(read_configs(versions));
-  for (PossibleConfig& one : configs_) one.retentions = one.config.retentions();
+  for (PossibleConfig& possible : configs_) possible.retentions = possible.config.retentions();
 }
 
-// Returns the versions that load tempo.yaml.
+// Adds a configuration for each version and tempo.yaml that it can load. Returns those versions.
 std::vector<tempo::Version> PossibleConfigs::read_configs(
     const std::vector<tempo::Version>& versions) {
   std::vector<tempo::Version> loading;
@@ -102,15 +105,15 @@ void PossibleConfigs::read_overrides(std::vector<tempo::Version> versions) {
   overrides_.hides_tenants |= overrides_texts_.empty();
 }
 
-Limit PossibleConfigs::effective_limit(const PossibleConfig& one, const tempo::Tenant* block,
+Limit PossibleConfigs::effective_limit(const PossibleConfig& possible, const tempo::Tenant* block,
                                        std::string_view path) const {
   const bool is_retention = path == retention_limit;
   tempo::Setting setting =
-      is_retention ? retention_for(block, one.retentions) : one.config.limit(block, path);
+      is_retention ? retention_for(block, possible.retentions) : possible.config.limit(block, path);
   const bool is_from_block = setting.origin == tempo::Setting::Origin::tenant;
-  const tempo::Field* written = block != nullptr ? block->field(path) : nullptr;
-  if (is_from_block && written != nullptr && written->value.is_map)
-    add_values_of_map(*block, *written, setting);
+  const tempo::Field* field = block != nullptr ? block->field(path) : nullptr;
+  if (is_from_block && field != nullptr && field->value.is_map)
+    add_values_of_map(*block, *field, setting);
   Limit limit = is_retention ? retention_from_setting(setting) : limit_from_setting(path, setting);
   const tempo::Text* text = is_from_block ? overrides_texts_.back() : setting.layer;
   if (text != nullptr && limit.from != Limit::From::unknown)
@@ -118,23 +121,24 @@ Limit PossibleConfigs::effective_limit(const PossibleConfig& one, const tempo::T
   return limit;
 }
 
-// A zero in a block selects another value, and still counts as the block's choice.
+// Marks the limit as set by the tenant's entry if it is. That includes an explicit zero, which
+// makes Tempo fall back to another value.
 void PossibleConfigs::attribute_to_tenant(const tempo::Tenant& block, std::string_view path,
                                           Limit& limit) const {
-  const tempo::Field* written = block.field(path);
-  const bool is_own = limit.from == Limit::From::tenant;
-  const bool selects_fallback = !is_own && written != nullptr &&
+  const tempo::Field* field = block.field(path);
+  const bool is_set_by_tenant = limit.from == Limit::From::tenant;
+  const bool selects_fallback = !is_set_by_tenant && field != nullptr &&
                                 limit.from != Limit::From::unknown &&
                                 !tempo::EffectiveConfig::ignores_tenant_overrides(path);
   if (selects_fallback)
-    limit.place = installed_.place_of(*overrides_texts_.back(), written->value.position);
-  if (is_own || selects_fallback)
+    limit.place = installed_.place_of(*overrides_texts_.back(), field->value.position);
+  if (is_set_by_tenant || selects_fallback)
     limit.from = block.name == "*" ? Limit::From::wildcard : Limit::From::tenant;
 }
 
 bool PossibleConfigs::is_enabled(std::string_view field) const {
-  return !configs_.empty() && std::ranges::all_of(configs_, [&](const PossibleConfig& one) {
-    return one.config.value(field).is_on();
+  return !configs_.empty() && std::ranges::all_of(configs_, [&](const PossibleConfig& possible) {
+    return possible.config.value(field).is_on();
   });
 }
 
@@ -155,17 +159,17 @@ bool PossibleConfigs::lacks_persistent_volume() const {
 std::optional<Limit> PossibleConfigs::limit(const tempo::Tenant* block,
                                             std::string_view path) const {
   const std::string in_defaults = "overrides.defaults." + std::string(path);
-  std::optional<Limit> agreed;
-  for (const PossibleConfig& one : configs_) {
-    if (!tempo::is_config_field(in_defaults, one.config.version())) continue;
-    Limit own = effective_limit(one, block, path);
-    if (!agreed)
-      agreed = std::move(own);
-    else if (agreed->value != own.value)
+  std::optional<Limit> common;
+  for (const PossibleConfig& possible : configs_) {
+    if (!tempo::is_config_field(in_defaults, possible.config.version())) continue;
+    Limit candidate = effective_limit(possible, block, path);
+    if (!common)
+      common = std::move(candidate);
+    else if (common->value != candidate.value)
       return Limit();
   }
-  if (agreed && block != nullptr) attribute_to_tenant(*block, path, *agreed);
-  return agreed;
+  if (common && block != nullptr) attribute_to_tenant(*block, path, *common);
+  return common;
 }
 
 }  // namespace tempo_admission::check

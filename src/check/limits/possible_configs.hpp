@@ -1,5 +1,5 @@
-// The effective configurations that an installation may have: one for each version of Tempo and
-// release of its chart that may run.
+// Computes the effective configurations that an installation may have: one for each possible
+// combination of Tempo version and chart release.
 #pragma once
 
 #include <deque>
@@ -19,11 +19,11 @@
 
 namespace tempo_admission::check {
 
-// Borrows the installation. Files in a Secret count as unknown, so that no value of theirs is
-// shown.
+// The installation must outlive this object. Files in a Secret are treated as unknown, so that
+// their values are never shown.
 class PossibleConfigs {
  public:
-  // `versions` are those that may run, ascending.
+  // `versions` are the Tempo versions that may run, in ascending order.
   PossibleConfigs(const ResolvedInstallation& installed, tempo::ConfigSettings process,
                   const std::vector<tempo::Version>& versions);
   PossibleConfigs(const PossibleConfigs&) = delete;
@@ -36,15 +36,17 @@ class PossibleConfigs {
   }
   [[nodiscard]] const tempo::OverridesJudgement& overrides() const { return overrides_; }
 
-  // What a tenant with this block gets, or one without. It is unknown unless all configurations
-  // agree, and nullopt if no version has the limit.
+  // Returns the limit at `path` for a tenant with the entry `block`, or without an entry if `block`
+  // is null. The limit is unknown unless all configurations agree. Returns nullopt if no version
+  // has such a limit.
   [[nodiscard]] std::optional<Limit> limit(const tempo::Tenant* block, std::string_view path) const;
 
-  // Whether this switch or number of tempo.yaml is above zero in all configurations.
+  // Returns true if this field of tempo.yaml is true or above zero in all configurations.
   [[nodiscard]] bool is_enabled(std::string_view field) const;
 
-  // Whether all configurations store the traces in a local directory that no container has on a
-  // persistent volume. It is false if anything about the installation is unknown.
+  // Returns true if all configurations store traces in a local directory that is not on a
+  // persistent volume in any container. Returns false if anything about the installation is
+  // unknown.
   [[nodiscard]] bool lacks_persistent_volume() const;
 
  private:
@@ -58,12 +60,12 @@ class PossibleConfigs {
   bool add_if_loaded(const tempo::Text* text);
   void add(const tempo::Text* text);
   void read_overrides(std::vector<tempo::Version> versions);
-  [[nodiscard]] Limit effective_limit(const PossibleConfig& one, const tempo::Tenant* block,
+  [[nodiscard]] Limit effective_limit(const PossibleConfig& possible, const tempo::Tenant* block,
                                       std::string_view path) const;
 
   const ResolvedInstallation& installed_;
   tempo::ConfigSettings process_;
-  std::vector<const tempo::Text*> config_texts_;  // whole alternatives
+  std::vector<const tempo::Text*> config_texts_;  // alternative complete tempo.yaml files
   std::vector<const tempo::Text*> overrides_texts_;
   std::deque<tempo::ConfigContents> contents_;
   tempo::OverridesJudgement overrides_;

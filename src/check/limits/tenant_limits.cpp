@@ -26,15 +26,15 @@
 namespace tempo_admission::check {
 namespace {
 
-// What the gaps of an installation leave unknown of its limits. Borrows the gaps.
+// Determines which limits are unknown because of an installation's gaps. The gaps must outlive it.
 struct UnknownLimits {
   explicit UnknownLimits(std::span<const Gap> gaps) {
     for (const Gap& gap : gaps) {
-      is_chart_later |= gap.is_from_newer_chart;
+      has_newer_chart |= gap.is_from_newer_chart;
       if (gap.kind == GapKind::file || gap.is_from_newer_chart) continue;
       policy::UnknownValue value(gap.only_value);
       if (gap.kind == GapKind::patch || gap.only_value.empty() || !value.has_known_effect()) {
-        are_all = true;
+        all_unknown = true;
         continue;
       }
       values.push_back(std::move(value));
@@ -42,27 +42,30 @@ struct UnknownLimits {
     }
   }
 
-  // For a limit in this tenant's block, or without a block for one outside of all.
+  // Returns true if the limit at `path` is unknown in the tenant entry `block`. If `block` is null,
+  // the question is about the value outside of the entries of all `tenants`.
   [[nodiscard]] bool includes(std::string_view path, const tempo::Tenant* block,
                               std::span<const tempo::Tenant> tenants) const {
-    return are_all || std::ranges::any_of(values, [&](const policy::UnknownValue& value) {
-             const auto has_it = [&](const tempo::Tenant& one) {
-               return value.is_in_overrides_of(one.name);
+    return all_unknown || std::ranges::any_of(values, [&](const policy::UnknownValue& value) {
+             const auto is_in_tenant = [&](const tempo::Tenant& tenant) {
+               return value.is_in_overrides_of(tenant.name);
              };
              return value.sets_limit(path) &&
-                    (block ? has_it(*block) : std::ranges::none_of(tenants, has_it));
+                    (block ? is_in_tenant(*block) : std::ranges::none_of(tenants, is_in_tenant));
            });
   }
 
-  // A later chart may have other defaults, but passes on what the user has written.
-  [[nodiscard]] Limit unless_up_to_chart(Limit limit) const {
-    return is_chart_later && limit.place.file.empty() ? Limit() : std::move(limit);
+  // Returns `limit`, or an unknown limit if a newer chart could change it. Such a chart may have
+  // other defaults, but still passes on the values that the user wrote.
+  [[nodiscard]] Limit hide_if_chart_dependent(Limit limit) const {
+    return has_newer_chart && limit.place.file.empty() ? Limit() : std::move(limit);
   }
 
   std::vector<policy::UnknownValue> values;
-  bool is_chart_later = false;
-  bool are_all = false;
-  bool has_variables = false;  // in Tempo's syntax, although a tool fills them in
+  bool has_newer_chart = false;
+  bool all_unknown = false;
+  // A deployment tool fills in variables that look like Tempo's own `${NAME}`.
+  bool has_variables = false;
 };
 
 Limit limit_if_omitted(Limit omitted, const Limit& without_block) {
@@ -78,77 +81,82 @@ void add_shared_limits(const PossibleConfigs& configs, const UnknownLimits& unkn
                        TenantLimits& table) {
   const tempo::Tenant empty_block{};
   const tempo::OverridesJudgement& file = configs.overrides();
-  for (const std::string_view known : tempo::known_fields()) {
-    const std::string path(known);
+  for (const std::string_view known_field : tempo::known_fields()) {
+    const std::string path(known_field);
     const auto without_block = configs.limit(nullptr, path);
     if (!without_block) continue;
     const bool is_unknown = unknown.includes(path, nullptr, file.tenants);
-    const Limit for_others = is_unknown ? Limit() : unknown.unless_up_to_chart(*without_block);
+    const Limit for_others = is_unknown ? Limit() : unknown.hide_if_chart_dependent(*without_block);
     table.tenants["*"][path] = file.hides_tenants ? Limit() : for_others;
     Limit omitted = configs.limit(&empty_block, path).value();
-    // A block that omits a limit gets zero, whatever the chart is, unless it falls back.
-    if (omitted.from != Limit::From::unset) omitted = unknown.unless_up_to_chart(omitted);
+    // An entry that omits a limit gets zero with any chart, unless the limit falls back to a
+    // default.
+    if (omitted.from != Limit::From::unset) omitted = unknown.hide_if_chart_dependent(omitted);
     table.omitted[path] = is_unknown ? Limit() : limit_if_omitted(omitted, for_others);
   }
 }
 
-// A variable may stand for a section around the limit, or for an entry of its map.
+// Returns true if a variable could set the limit at `path`. The variable may also replace an
+// enclosing section, or one entry of the limit's map.
 bool has_variable_at(const std::string& path, const tempo::Tenant& block) {
-  const auto overlaps = [&](const tempo::Field& one) {
-    return path.starts_with(one.path) || one.path.starts_with(path + '.');
+  const auto overlaps = [&](const tempo::Field& field) {
+    return path.starts_with(field.path) || field.path.starts_with(path + '.');
   };
   return std::ranges::any_of(block.placeholders, overlaps) ||
-         std::ranges::any_of(block.fields, [&](const tempo::Field& one) {
-           return one.value.has_placeholder && overlaps(one);
+         std::ranges::any_of(block.fields, [&](const tempo::Field& field) {
+           return field.value.has_placeholder && overlaps(field);
          });
 }
 
 bool may_disable_compaction(const tempo::Tenant& block) {
   const std::string path = "compaction.compaction_disabled";
-  const tempo::Field* written = block.field(path);
-  return has_variable_at(path, block) || (written != nullptr && written->value.text == "true");
+  const tempo::Field* field = block.field(path);
+  return has_variable_at(path, block) || (field != nullptr && field->value.text == "true");
 }
 
-// The limits in which the block may differ from one that omits everything.
+// Returns the limits in which the tenant's entry may differ from an empty entry.
 Limits limits_of_block(const tempo::Tenant& block, const PossibleConfigs& configs,
                        const UnknownLimits& unknown, const Limits& omitted) {
   Limits limits;
-  if (unknown.are_all) return limits;
+  if (unknown.all_unknown) return limits;
   for (const auto& [path, if_omitted] : omitted) {
-    const bool is_written =
+    const bool is_set =
         block.field(path) != nullptr || (path == retention_limit && may_disable_compaction(block));
     if (has_variable_at(path, block) || unknown.includes(path, &block, {}))
       limits[path] = {};
-    else if (is_written)
-      limits[path] = unknown.unless_up_to_chart(configs.limit(&block, path).value());
+    else if (is_set)
+      limits[path] = unknown.hide_if_chart_dependent(configs.limit(&block, path).value());
   }
   return limits;
 }
 
-// Why some limits are unknown, apart from gaps.
-std::set<std::string> notes_on(const policy::ChosenVersion& chosen, const PossibleConfigs& configs,
-                               const UnknownLimits& unknown) {
+// Returns the reasons, other than gaps, why some limits are unknown.
+std::set<std::string> explain_unknown_limits(const policy::ChosenVersion& chosen_version,
+                                             const PossibleConfigs& configs,
+                                             const UnknownLimits& unknown) {
   std::set<std::string> notes;
-  if (chosen.process().may_be_later())
+  if (chosen_version.process().may_be_later())
     notes.insert("this Tempo " +
-                 std::string(chosen.later == tempo::Later::perhaps ? "may be" : "is") +
-                 " newer than " + exact_name(chosen.version) +
+                 std::string(chosen_version.later == tempo::Later::perhaps ? "may be" : "is") +
+                 " newer than " + exact_name(chosen_version.version) +
                  ": it may have more limits, and other defaults");
   if (!configs.has_config()) notes.insert("tempo.yaml is not known");
-  const bool are_values_known = !unknown.are_all && unknown.values.empty();
+  const bool are_values_known = !unknown.all_unknown && unknown.values.empty();
   if (are_values_known && !configs.does_tempo_run())
     notes.insert("Tempo does not run with these files; 'tempo-admission check' says why");
   if (configs.overrides().hides_tenants) notes.insert("not all of the overrides file is known");
   return notes;
 }
 
-// A declaration does not name its Tempo, so the nearest one gets it.
-void add_tokens(const ResolvedInstallation& found, std::vector<TenantLimits>& all) {
-  auto declared = declared_objects(&found);
-  const auto closeness = [&file = found.installation.place.file](const TenantLimits& one) {
-    return discovery::path_closeness(one.installation.place.file, file);
+// Adds the declared tokens to the installation whose file is nearest to the declaration, because a
+// declaration does not specify its installation.
+void add_tokens(const ResolvedInstallation& declaration, std::vector<TenantLimits>& tables) {
+  auto declared = declared_objects(&declaration);
+  const auto closeness = [&file =
+                              declaration.installation.place.file](const TenantLimits& candidate) {
+    return discovery::path_closeness(candidate.installation.place.file, file);
   };
-  auto& tokens = std::ranges::max_element(all, {}, closeness)->tokens;
+  auto& tokens = std::ranges::max_element(tables, {}, closeness)->tokens;
   for (const auto& [name, tenant] : declared.tenants)
     tokens.try_emplace(name, nlohmann::json::array());
   for (const auto& [name, token] : declared.tokens) {
@@ -171,40 +179,43 @@ std::string title_of_field(std::string_view path) {
 }
 
 TenantLimits compute_tenant_limits(const policy::Policy& policy, const policy::Terms& terms,
-                                   const ResolvedInstallation& one) {
-  const policy::ChosenVersion chosen = setup_with_version(policy, terms, one).version.value();
-  std::vector<tempo::Version> versions = chosen.other_versions;
-  versions.push_back(chosen.version);
-  UnknownLimits unknown(one.setup.gaps);
-  tempo::ConfigSettings process{chosen.process()};
-  // A tool's variable is read as one of Tempo's, so that the rest of the file still loads.
+                                   const ResolvedInstallation& resolved) {
+  const policy::ChosenVersion chosen_version =
+      setup_with_version(policy, terms, resolved).version.value();
+  std::vector<tempo::Version> versions = chosen_version.other_versions;
+  versions.push_back(chosen_version.version);
+  UnknownLimits unknown(resolved.setup.gaps);
+  tempo::ConfigSettings process{chosen_version.process()};
+  // Treat a deployment tool's variables as Tempo's own, so that the rest of the file still loads.
   process.expand_env =
-      unknown.has_variables || policy::expands_env(policy, one.setup, terms).value_or(false);
-  const PossibleConfigs configs(one, process, versions);
-  unknown.are_all |= configs.has_several_overrides();
+      unknown.has_variables || policy::expands_env(policy, resolved.setup, terms).value_or(false);
+  const PossibleConfigs configs(resolved, process, versions);
+  unknown.all_unknown |= configs.has_several_overrides();
 
-  TenantLimits table{one.installation, notes_on(chosen, configs, unknown)};
-  for (const Gap& gap : one.setup.gaps) table.notes.insert(gap.reason);
-  unknown.are_all |= !configs.does_tempo_run();
+  TenantLimits table{resolved.installation,
+                     explain_unknown_limits(chosen_version, configs, unknown)};
+  for (const Gap& gap : resolved.setup.gaps) table.notes.insert(gap.reason);
+  unknown.all_unknown |= !configs.does_tempo_run();
   add_shared_limits(configs, unknown, table);
   table.lacks_persistent_volume = configs.lacks_persistent_volume();
   table.has_overrides_api = configs.is_enabled("overrides.user_configurable_overrides.enabled");
   table.sends_retry_hints = configs.is_enabled("distributor.retry_after_on_resource_exhausted");
   for (const tempo::Tenant& block : configs.overrides().tenants)
     table.tenants[block.name] = limits_of_block(block, configs, unknown, table.omitted);
-  for (const std::string& name : one.setup.replaced_names())
+  for (const std::string& name : resolved.setup.replaced_names())
     if (name != "*") table.tenants.erase(name);
-  for (const auto& [name, id] : one.setup.tenant_ids)
+  for (const auto& [name, id] : resolved.setup.tenant_ids)
     table.tenants.try_emplace(id, table.tenants["*"]);
   return table;
 }
 
 std::vector<TenantLimits> tenant_limits(const policy::Policy& policy, const policy::Terms& terms,
-                                        const ResolvedInstallations& all) {
+                                        const ResolvedInstallations& installations) {
   std::vector<TenantLimits> tenants;
-  for (const ResolvedInstallation& one : all.tempos)
-    tenants.push_back(compute_tenant_limits(policy, terms, one));
-  for (const ResolvedInstallation& declaration : all.declarations) add_tokens(declaration, tenants);
+  for (const ResolvedInstallation& resolved : installations.tempos)
+    tenants.push_back(compute_tenant_limits(policy, terms, resolved));
+  for (const ResolvedInstallation& declaration : installations.declarations)
+    add_tokens(declaration, tenants);
   return tenants;
 }
 

@@ -1,5 +1,5 @@
-// Findings are written for Tempo's files. This says them in the words of what the user wrote
-// instead: the values of a chart, or a resource of tempo-operator.
+// Rules describe findings in terms of Tempo's files. These functions reword them in terms of the
+// user's input: Helm values, or a tempo-operator resource.
 #pragma once
 
 #include <string>
@@ -9,23 +9,26 @@
 
 namespace tempo_admission::check {
 
-// Replaces each of the finding's hint_paths in its hint with the key that the
-// chart of `file` reads, and returns whether there was one. `file.key_of` must be set.
-bool replace_hint_paths_with_keys(Diagnostic& what, const helm::TenantFile& file);
+// Replaces each of the diagnostic's `hint_paths` in its hint with the Helm key that sets that
+// field. Returns true if the hint contained such a path. `file.key_of` must be set.
+bool replace_hint_paths_with_keys(Diagnostic& diagnostic, const helm::TenantFile& file);
 
-// For a finding in the tempo.yaml `file`.
-void adapt_hint_to_chart(ReportedFinding& found, const helm::TenantFile& file);
+// Rewrites the hint of a finding in the generated tempo.yaml `file`, so that it refers to Helm
+// keys.
+void adapt_hint_to_chart(ReportedFinding& reported, const helm::TenantFile& file);
 
-// Moves a finding about what the chart writes itself to the key that changes it. If Tempo refuses
-// it, the user can only choose another chart or image; the first such finding takes that `advice`.
-void move_to_values_key(ReportedFinding& found, const helm::TenantFile& file, std::string& advice);
+// Moves a finding about a field that the chart itself writes to the Helm key that controls it. If
+// Tempo rejects the field, only another chart or image helps. The first such finding gets `advice`
+// as its hint, and `advice` is then cleared.
+void move_to_values_key(ReportedFinding& reported, const helm::TenantFile& file,
+                        std::string& advice);
 
-// For a finding in the limits that tempo-tenants renders.
-void reword_for_tenant_limits(ReportedFinding& found);
+// Rewords a finding in the limits that the tempo-tenants chart renders.
+void reword_for_tenant_limits(ReportedFinding& reported);
 
-// For a finding in the declaration that tempo-tenants renders.
-void reword_for_declared_tenants(ReportedFinding& found, const helm::TenantFile& file);
+// Rewords a finding in the declared tenants that the tempo-tenants chart renders.
+void reword_for_declared_tenants(ReportedFinding& reported, const helm::TenantFile& file);
 
-void reword_for_operator(ReportedFinding& found, const helm::TenantFile& file);
+void reword_for_operator(ReportedFinding& reported, const helm::TenantFile& file);
 
 }  // namespace tempo_admission::check

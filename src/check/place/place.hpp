@@ -1,5 +1,5 @@
-// The third step: finds each finding's line in the user's files, reports equal ones once, and makes
-// the edits. It changes no verdict.
+// The third step of a check. It maps each finding to a line in the user's files, merges duplicates,
+// and prepares the edits for --fix. It never changes a verdict.
 #pragma once
 
 #include "check/judge/unplaced_results.hpp"
@@ -7,6 +7,6 @@
 
 namespace tempo_admission::check {
 
-[[nodiscard]] CheckRun place(UnplacedResults judged);
+[[nodiscard]] CheckRun place(UnplacedResults unplaced);
 
 }  // namespace tempo_admission::check

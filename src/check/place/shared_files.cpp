@@ -23,74 +23,80 @@
 namespace tempo_admission::check {
 namespace {
 
-using EditName = std::tuple<std::string, Position, Position, std::string>;
+using EditIdentity = std::tuple<std::string, Position, Position, std::string>;
 
-EditName edit_name(const CheckResult& result, const ReportedFinding& found) {
-  const Edit& first = *found.edits_in_file.front();
-  std::string written;
-  for (const auto& edit : found.edits_in_file) written += edit->replacement;
-  return {file_of(result, found), first.begin, first.end, written};
+EditIdentity edit_identity(const CheckResult& result, const ReportedFinding& reported) {
+  const Edit& first = *reported.edits_in_file.front();
+  std::string replacements;
+  for (const auto& edit : reported.edits_in_file) replacements += edit->replacement;
+  return {file_of(result, reported), first.begin, first.end, replacements};
 }
 
-// Two groups of one Tempo differ only in values that one of them overrides, which an edit
-// leaves as they are. Their defaults may differ, too.
+// The edits that one group proposes, and the Tempo versions that it runs. Groups with the same
+// versions differ only in their defaults and in overridden values, which edits do not change.
 struct GroupEdits {
   const PlacedGroup& placed;
-  std::set<std::string> tempo = {};
-  std::set<EditName> edits = {};
+  std::set<std::string> versions = {};
+  std::set<EditIdentity> edits = {};
 };
 
-GroupEdits edits_of_group(const PlacedGroup& placed) {
-  GroupEdits editor{placed};
+GroupEdits collect_group_edits(const PlacedGroup& placed) {
+  GroupEdits group_edits{placed};
   if (std::ranges::count(placed.group->gaps, GapKind::patch, &Gap::kind) > 0)
-    editor.tempo.insert("patched");
+    group_edits.versions.insert("patched");
   for (const CheckResult& result : placed.results) {
     if (!result.tempo_version.empty())
-      editor.tempo.insert(result.tempo_version_from == policy::VersionSource::unknown
-                              ? "unknown"
-                              : result.tempo_version);
-    for (const ReportedFinding& found : result.findings)
-      if (found.is_fixable()) editor.edits.insert(edit_name(result, found));
+      group_edits.versions.insert(result.tempo_version_from == policy::VersionSource::unknown
+                                      ? "unknown"
+                                      : result.tempo_version);
+    for (const ReportedFinding& reported : result.findings)
+      if (reported.is_fixable()) group_edits.edits.insert(edit_identity(result, reported));
   }
-  return editor;
+  return group_edits;
 }
 
-// True if another Tempo reads the line, and does not make this edit.
-bool conflicts_with(const GroupEdits& other, const EditName& edit, const ReportedFinding& found,
-                    const GroupEdits& own) {
-  const bool is_default = found.finding.what.code == code::configmap_defaults_lost.code;
-  // Two releases of a chart may install one Tempo, and the edit of a key may start at any line.
-  const bool is_of_chart = found.finding.what.code == code::values_ignored_key.code;
-  const Position at = is_of_chart ? found.in_file.value_or(Position()) : std::get<1>(edit);
+// Returns true if the group `other` reads the edited line, may need a different fix, and does not
+// propose the same edit.
+bool conflicts_with(const GroupEdits& other, const EditIdentity& edit,
+                    const ReportedFinding& reported, const GroupEdits& proposer) {
+  const bool is_default = reported.finding.what.code == code::configmap_defaults_lost.code;
+  // An edit of a Helm key depends on the chart release, even for equal Tempo versions. It may start
+  // on any line, so the finding's line is compared instead.
+  const bool is_chart_key = reported.finding.what.code == code::values_ignored_key.code;
+  const Position position =
+      is_chart_key ? reported.in_file.value_or(Position()) : std::get<1>(edit);
   const auto& lines = other.placed.group->lines;
-  return (is_default || is_of_chart || other.tempo != own.tempo) && !other.edits.contains(edit) &&
-         (!lines || lines->contains({std::get<0>(edit), at.line}));
+  return (is_default || is_chart_key || other.versions != proposer.versions) &&
+         !other.edits.contains(edit) &&
+         (!lines || lines->contains({std::get<0>(edit), position.line}));
 }
 
-void withhold_unshared_edits(std::vector<PlacedGroup>& groups) {
-  std::vector<GroupEdits> editors;
-  for (const PlacedGroup& one : groups) editors.push_back(edits_of_group(one));
+void remove_conflicting_edits(std::vector<PlacedGroup>& groups) {
+  std::vector<GroupEdits> edits_by_group;
+  for (const PlacedGroup& placed : groups) edits_by_group.push_back(collect_group_edits(placed));
   for (std::size_t i = 0; i < groups.size(); ++i) {
     for (CheckResult& result : groups[i].results) {
-      for (ReportedFinding& found : result.findings) {
-        if (!found.is_fixable()) continue;
-        const auto objects = [&, edit = edit_name(result, found)](const GroupEdits& other) {
-          return conflicts_with(other, edit, found, editors[i]);
+      for (ReportedFinding& reported : result.findings) {
+        if (!reported.is_fixable()) continue;
+        const auto conflicts = [&,
+                                edit = edit_identity(result, reported)](const GroupEdits& other) {
+          return conflicts_with(other, edit, reported, edits_by_group[i]);
         };
-        if (std::ranges::none_of(editors, objects)) continue;
-        found.finding.what.edits.clear();
-        found.finding.what.no_edits_because =
+        if (std::ranges::none_of(edits_by_group, conflicts)) continue;
+        reported.finding.what.edits.clear();
+        reported.finding.what.no_edits_because =
             "another Tempo reads this too, and the edit is not right for it";
-        found.edits_in_file.clear();
+        reported.edits_in_file.clear();
       }
     }
   }
 }
 
-void name_installations(const PlacedGroup& placed, ReportedFinding& found) {
-  for (const discovery::Installation* one : placed.group->installations)
-    if (found.installations.empty() || found.installations.back() != one->place.text())
-      found.installations.push_back(one->place.text());
+void add_installations_to_finding(const PlacedGroup& placed, ReportedFinding& reported) {
+  for (const discovery::Installation* installation : placed.group->installations)
+    if (reported.installations.empty() ||
+        reported.installations.back() != installation->place.text())
+      reported.installations.push_back(installation->place.text());
 }
 
 }  // namespace
@@ -98,30 +104,33 @@ void name_installations(const PlacedGroup& placed, ReportedFinding& found) {
 std::vector<CheckResult> merge_group_results(std::vector<PlacedGroup> groups) {
   if (groups.size() == 1 && groups.front().group->installations.size() <= 1)
     return std::move(groups.front().results);
-  withhold_unshared_edits(groups);
-  std::set<const discovery::Installation*> all;
-  for (const PlacedGroup& one : groups)
-    all.insert(one.group->installations.begin(), one.group->installations.end());
+  remove_conflicting_edits(groups);
+  std::set<const discovery::Installation*> installations;
+  for (const PlacedGroup& placed : groups)
+    installations.insert(placed.group->installations.begin(), placed.group->installations.end());
   std::vector<CheckResult> results;
-  using Name = std::tuple<std::string, Position, std::string, std::string, std::string, Severity>;
-  std::map<Name, std::pair<std::size_t, std::size_t>> known;  // numbers of result and finding
+  using FindingKey =
+      std::tuple<std::string, Position, std::string, std::string, std::string, Severity>;
+  // The values are the indexes of the result and of the finding.
+  std::map<FindingKey, std::pair<std::size_t, std::size_t>> seen;
   for (PlacedGroup& placed : groups) {
-    for (CheckResult& own : placed.results) {
-      auto findings = std::exchange(own.findings, {});
-      CheckResult& result = results.emplace_back(std::move(own));
-      for (ReportedFinding& found : findings) {
-        const Diagnostic& what = found.finding.what;
-        const auto [at, is_new] = known.try_emplace(
-            {file_of(result, found), found.place().value_or(Position{result.line, 0}),
-             found.finding.key, what.path, what.message, what.severity},
+    for (CheckResult& original : placed.results) {
+      auto findings = std::exchange(original.findings, {});
+      CheckResult& result = results.emplace_back(std::move(original));
+      for (ReportedFinding& reported : findings) {
+        const Diagnostic& diagnostic = reported.finding.what;
+        const auto [entry, is_new] = seen.try_emplace(
+            {file_of(result, reported), reported.place().value_or(Position{result.line, 0}),
+             reported.finding.key, diagnostic.path, diagnostic.message, diagnostic.severity},
             results.size() - 1, result.findings.size());
         if (is_new)
-          result.findings.push_back(std::move(found));
+          result.findings.push_back(std::move(reported));
         else
           result.has_denial_listed_elsewhere |=
-              at->second.first + 1 < results.size() && policy::denies(found.finding);
-        if (all.size() > 1)
-          name_installations(placed, results[at->second.first].findings[at->second.second]);
+              entry->second.first + 1 < results.size() && policy::denies(reported.finding);
+        if (installations.size() > 1)
+          add_installations_to_finding(placed,
+                                       results[entry->second.first].findings[entry->second.second]);
       }
       if (!findings.empty() && result.findings.empty()) results.pop_back();
     }
@@ -130,35 +139,36 @@ std::vector<CheckResult> merge_group_results(std::vector<PlacedGroup> groups) {
 }
 
 CheckResult merge_into_one_result(std::vector<PlacedGroup> groups) {
-  CheckResult all = groups.front().results.front();
+  CheckResult merged = groups.front().results.front();
   for (const PlacedGroup& placed : groups) {
-    const CheckResult& one = placed.results.front();
-    if (one.tempo_version.empty()) continue;
-    if (all.tempo_accepts != false && all.tempo_runs != false) {
-      all.tempo_version = one.tempo_version;
-      all.tempo_version_from = one.tempo_version_from;
-      all.judged_as = one.judged_as;
+    const CheckResult& result = placed.results.front();
+    if (result.tempo_version.empty()) continue;
+    if (merged.tempo_accepts != false && merged.tempo_runs != false) {
+      merged.tempo_version = result.tempo_version;
+      merged.tempo_version_from = result.tempo_version_from;
+      merged.judged_as = result.judged_as;
     }
-    all.is_partial = all.is_partial || one.is_partial;
-    all.tempo_accepts = tempo::joint_answer(all.tempo_accepts, one.tempo_accepts);
-    all.tempo_runs = tempo::joint_answer(all.tempo_runs, one.tempo_runs);
-    all.loaded_by = all.loaded_by & one.loaded_by;
-    if (one.upgraded_from && (!all.upgraded_from || one.upgraded_from < all.upgraded_from))
-      all.upgraded_from = one.upgraded_from;
-    if (!one.older_release.empty()) all.older_release = one.older_release;
+    merged.is_partial = merged.is_partial || result.is_partial;
+    merged.tempo_accepts = tempo::joint_answer(merged.tempo_accepts, result.tempo_accepts);
+    merged.tempo_runs = tempo::joint_answer(merged.tempo_runs, result.tempo_runs);
+    merged.loaded_by = merged.loaded_by & result.loaded_by;
+    if (result.upgraded_from &&
+        (!merged.upgraded_from || result.upgraded_from < merged.upgraded_from))
+      merged.upgraded_from = result.upgraded_from;
+    if (!result.older_release.empty()) merged.older_release = result.older_release;
   }
-  all.findings.clear();
-  for (CheckResult& one : merge_group_results(std::move(groups)))
-    std::ranges::move(one.findings, std::back_inserter(all.findings));
-  return all;
+  merged.findings.clear();
+  for (CheckResult& result : merge_group_results(std::move(groups)))
+    std::ranges::move(result.findings, std::back_inserter(merged.findings));
+  return merged;
 }
 
 void hide_secret_values(CheckResult& result) {
   result.kind = "Secret";
-  const auto hide = [](ReportedFinding& found) {
-    policy::forget_values(found.finding.what);
-    found.excerpt = {};
-    found.edits_in_file.clear();
+  const auto hide = [](ReportedFinding& reported) {
+    policy::forget_values(reported.finding.what);
+    reported.excerpt = {};
+    reported.edits_in_file.clear();
   };
   for_each_finding(result, hide);
 }

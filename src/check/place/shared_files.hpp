@@ -1,5 +1,4 @@
-// Makes one list of the results of installations that share files. Knows nothing of how they were
-// judged.
+// Merges the results of installations that share files into one list.
 #pragma once
 
 #include <vector>
@@ -9,22 +8,23 @@
 
 namespace tempo_admission::check {
 
-// The results of one group, with their places in the files.
+// The results of one group, after they have been mapped to the user's files.
 struct PlacedGroup {
   const InputGroup* group = nullptr;
   std::vector<CheckResult> results = {};
 };
 
-// Each finding is kept once, with the installations that have it; a result that has only findings
-// of earlier ones is left out. An edit stays only if every other Tempo that reads its line makes it
-// too.
+// Merges the results of the groups. Each finding is kept once, and lists the installations that
+// have it. A result that has only duplicate findings is dropped. An edit is kept only if it is also
+// right for every other installation that reads its line.
 [[nodiscard]] std::vector<CheckResult> merge_group_results(std::vector<PlacedGroup> groups);
 
-// The same for groups with one result each, of the same object. The result names the version that
-// refuses the object.
+// Like merge_group_results(), for groups that each have one result for the same object. If a Tempo
+// version refuses the object, the merged result has that version.
 [[nodiscard]] CheckResult merge_into_one_result(std::vector<PlacedGroup> groups);
 
-// Of a Secret, reports may say where something is wrong, but not what is written there.
+// Removes all values, excerpts and edits from the findings. A report may show where a Secret has a
+// problem, but not the Secret's contents.
 void hide_secret_values(CheckResult& result);
 
 }  // namespace tempo_admission::check

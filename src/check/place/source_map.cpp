@@ -23,9 +23,11 @@
 namespace tempo_admission::check {
 namespace {
 
-// Sorted "a.b: 1" as nested entries: in braces, or else on lines that begin with `start`.
-std::string nested_fields(std::span<const std::string_view> fields, const std::string& start,
-                          std::size_t step) {
+// Formats sorted fields such as "a.b: 1" as nested YAML. If `start` begins with a newline, it uses
+// block style, where `start` begins each line and `step` is the indentation. Otherwise it uses flow
+// style.
+std::string format_nested_fields(std::span<const std::string_view> fields, const std::string& start,
+                                 std::size_t step) {
   const bool is_flow = !start.starts_with('\n');
   const auto line = [&](std::size_t depth) { return start + std::string(depth * step, ' '); };
   std::string text;
@@ -43,82 +45,88 @@ std::string nested_fields(std::span<const std::string_view> fields, const std::s
   return text.append(is_flow ? open.size() : 0, '}');
 }
 
-bool is_about_flat_tenants(const Diagnostic& what) {
-  return is_one_of(what.code,
+bool is_about_flat_tenants(const Diagnostic& diagnostic) {
+  return is_one_of(diagnostic.code,
                    {code::overrides_legacy_deprecated.code, code::overrides_legacy_format.code,
                     code::overrides_mixed_formats.code});
 }
 
 }  // namespace
 
-void SourceMap::build_default_edits(const yaml::TextOrigin& origin, ReportedFinding& found) {
+void SourceMap::build_default_edits(const yaml::TextOrigin& origin, ReportedFinding& reported) {
   if (!blocks_) blocks_.emplace(file_);
-  std::map<Position, std::vector<std::string_view>> below;
-  for (const Edit& wanted : found.finding.what.edits)
-    if (const auto key = origin.in_file(wanted.begin)) below[*key].push_back(wanted.replacement);
-  found.edits_in_file.clear();
-  for (const auto& [key, fields] : below) {
-    const auto add = [&, at = key](const std::string& entry) {
-      return add_entry(file_, *blocks_, at, entry, yaml::Anchors::edited);
+  std::map<Position, std::vector<std::string_view>> fields_by_key;
+  for (const Edit& edit : reported.finding.what.edits)
+    if (const auto key = origin.in_file(edit.begin))
+      fields_by_key[*key].push_back(edit.replacement);
+  reported.edits_in_file.clear();
+  for (const auto& [key, fields] : fields_by_key) {
+    const auto add = [&, parent = key](const std::string& entry) {
+      return add_entry(file_, *blocks_, parent, entry, yaml::Anchors::edited);
     };
     const auto empty = add("");
     if (empty.empty() || origin.is_quoted || file_.line(1).starts_with('{'))
-      continue;  // JSON stays
+      continue;  // leave JSON and quoted strings unchanged
     const std::string& start = empty.front().replacement;
-    found.edits_in_file.emplace_back(
-        add(nested_fields(fields, start, start.size() - key.column)).front());
-    found.in_file = key;  // of merged values, one round edits the file that the finding is in
+    reported.edits_in_file.emplace_back(
+        add(format_nested_fields(fields, start, start.size() - key.column)).front());
+    // With merged values files, each round of fixes edits only the file that the finding is in.
+    reported.in_file = key;
   }
 }
 
-// A chart writes the tenants anew, so each is converted where the values have it.
+// Builds the edits that convert flat tenants to the scoped format. A chart reformats the tenants,
+// so each edit is computed at the tenant's position in the Helm values.
 void SourceMap::build_tenant_conversion_edits(const yaml::TextOrigin& origin,
-                                              const LineIndex& rendered, ReportedFinding& found) {
+                                              const LineIndex& rendered,
+                                              ReportedFinding& reported) {
   constexpr std::uint32_t tenant_column = 3;
   if (!blocks_) blocks_.emplace(file_);
-  for (std::size_t i = 0; i < found.edits_in_file.size(); ++i) {
-    auto line = found.finding.what.edits[i].begin.line;
+  for (std::size_t i = 0; i < reported.edits_in_file.size(); ++i) {
+    auto line = reported.finding.what.edits[i].begin.line;
     while (line > 1 && rendered.line(line).find_first_not_of(' ') >= tenant_column) --line;
     if (const auto key = origin.in_file({line, tenant_column}))
-      found.edits_in_file[i] = tempo::scoped_edit(file_, *blocks_, *key, tempo::LimitsOf::tenant);
+      reported.edits_in_file[i] =
+          tempo::scoped_edit(file_, *blocks_, *key, tempo::LimitsOf::tenant);
   }
 }
 
 ReportedFinding SourceMap::locate(policy::Finding finding, std::string_view text) {
-  ReportedFinding found{.finding = std::move(finding), .in_file = {}, .excerpt = {}};
-  const std::string& key = found.finding.key;
-  const Diagnostic& what = found.finding.what;
-  const auto own_text = [&]() -> Text& { return texts_.try_emplace(key, text).first->second; };
-  // A finding about an annotation has no key, and the annotation's path.
-  if (const auto place = subject_.keys.find(key.empty() ? what.path : key);
+  ReportedFinding reported{.finding = std::move(finding), .in_file = {}, .excerpt = {}};
+  const std::string& key = reported.finding.key;
+  const Diagnostic& diagnostic = reported.finding.what;
+  const auto indexed_text = [&]() -> Text& { return texts_.try_emplace(key, text).first->second; };
+  // A finding about an annotation has no ConfigMap key, and is looked up by its path.
+  if (const auto place = subject_.keys.find(key.empty() ? diagnostic.path : key);
       place != subject_.keys.end())
-    (key.empty() ? found.in_file : found.key_in_file) = place->second;
-  found.edits_in_file.resize(what.edits.size());
+    (key.empty() ? reported.in_file : reported.key_in_file) = place->second;
+  reported.edits_in_file.resize(diagnostic.edits.size());
   if (const auto origin = origins_.find(key); origin != origins_.end()) {
-    if (what.position.known()) found.in_file = origin->second.in_file(what.position);
-    if (what.code == code::configmap_defaults_lost.code && !what.edits.empty())
-      build_default_edits(origin->second, found);
-    else if (is_about_flat_tenants(what) && !origin->second.spots.empty())
-      build_tenant_conversion_edits(origin->second, own_text().lines, found);
+    if (diagnostic.position.known()) reported.in_file = origin->second.in_file(diagnostic.position);
+    if (diagnostic.code == code::configmap_defaults_lost.code && !diagnostic.edits.empty())
+      build_default_edits(origin->second, reported);
+    else if (is_about_flat_tenants(diagnostic) && !origin->second.spots.empty())
+      build_tenant_conversion_edits(origin->second, indexed_text().lines, reported);
     else
-      for (std::size_t i = 0; i < what.edits.size(); ++i)
-        found.edits_in_file[i] =
-            edit_in_file(what.edits[i], own_text().lines, origin->second, file_);
+      for (std::size_t i = 0; i < diagnostic.edits.size(); ++i)
+        reported.edits_in_file[i] =
+            edit_in_file(diagnostic.edits[i], indexed_text().lines, origin->second, file_);
   }
-  found.excerpt = found.in_file ? excerpts_.of(found.in_file->line, found.finding)
-                                : own_text().excerpts.of(what.position.line, found.finding);
-  return found;
+  reported.excerpt = reported.in_file
+                         ? excerpts_.of(reported.in_file->line, reported.finding)
+                         : indexed_text().excerpts.of(diagnostic.position.line, reported.finding);
+  return reported;
 }
 
-ReportedFinding SourceMap::in_file(policy::Finding finding) {
-  ReportedFinding found{.finding = std::move(finding), .in_file = {}, .excerpt = {}};
-  const Diagnostic& what = found.finding.what;
-  if (what.position.known()) {
-    found.in_file = what.position;
-    found.excerpt = excerpts_.of(what.position.line, found.finding);
+ReportedFinding SourceMap::from_file_position(policy::Finding finding) {
+  ReportedFinding reported{.finding = std::move(finding), .in_file = {}, .excerpt = {}};
+  const Diagnostic& diagnostic = reported.finding.what;
+  if (diagnostic.position.known()) {
+    reported.in_file = diagnostic.position;
+    reported.excerpt = excerpts_.of(diagnostic.position.line, reported.finding);
   }
-  found.edits_in_file.assign(what.edits.begin(), what.edits.end());
-  return found;
+  reported.edits_in_file.assign(diagnostic.edits.begin(), diagnostic.edits.end());
+  return reported;
 }
 
 }  // namespace tempo_admission::check

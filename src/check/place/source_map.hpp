@@ -1,4 +1,4 @@
-// Gives a finding its position, excerpt and edits in the file that the user wrote.
+// Maps a finding's position and edits to the file that the user wrote, and adds an excerpt.
 #pragma once
 
 #include <map>
@@ -16,7 +16,8 @@
 
 namespace tempo_admission::check {
 
-// The map for one object. It borrows its arguments, and the texts that locate() is given.
+// The mapping for one object. The constructor's arguments, and the contents passed to locate(),
+// must outlive it.
 class SourceMap {
  public:
   using Origins = std::map<std::string, yaml::TextOrigin>;  // by key
@@ -24,16 +25,16 @@ class SourceMap {
   SourceMap(const Subject& subject, const Origins& origins, const LineIndex& file)
       : subject_(subject), origins_(origins), file_(file), excerpts_(file, subject.line) {}
 
-  // For a finding of a rule. Its positions are in `text`, the value of the finding's key.
+  // Maps a finding whose positions refer to `text`, the contents of the finding's ConfigMap key.
   [[nodiscard]] ReportedFinding locate(policy::Finding finding, std::string_view text);
-  // For a finding whose positions are in the file already.
-  [[nodiscard]] ReportedFinding in_file(policy::Finding finding);
+  // Wraps a finding whose positions already refer to the file, and adds the excerpt.
+  [[nodiscard]] ReportedFinding from_file_position(policy::Finding finding);
 
  private:
-  // Turns the requests of configmap/defaults-lost into edits, in the style of the file.
-  void build_default_edits(const yaml::TextOrigin& origin, ReportedFinding& found);
+  // Turns the fields that configmap/defaults-lost wants to add into edits in the file's YAML style.
+  void build_default_edits(const yaml::TextOrigin& origin, ReportedFinding& reported);
   void build_tenant_conversion_edits(const yaml::TextOrigin& origin, const LineIndex& rendered,
-                                     ReportedFinding& found);
+                                     ReportedFinding& reported);
 
   struct Text {
     explicit Text(std::string_view text) : lines(text) {}

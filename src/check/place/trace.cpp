@@ -1,5 +1,6 @@
-// Finds the user's line for a finding in rendered text. It compares lines and not trees, because a
-// template is not YAML. A wrong line is worse than none, so a doubt leaves the finding where it is.
+// Maps a finding in rendered output to a line in the user's files. It compares lines instead of
+// YAML trees, because a template is not valid YAML. A wrong line is worse than none, so a finding
+// is moved only if there is one clear match.
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -25,27 +26,28 @@
 namespace tempo_admission::check {
 namespace {
 
-constexpr std::string_view template_action = "{{";  // of a template
+constexpr std::string_view template_action = "{{";  // starts an action in a Go template
 
 // "KEY: VALUE", in block or flow style.
-struct Pair {
+struct KeyValue {
   std::string_view key;
   std::string_view value;
   Position position;
   std::uint32_t value_column = 0;
-  const Pair* parent = nullptr;
+  const KeyValue* parent = nullptr;
   std::string_view next_key = {};
 };
 
-struct PairedText {
+struct ScannedFile {
   std::string file;
   std::string text;
   LineIndex lines{text};
-  std::deque<Pair> pairs = {};
+  std::deque<KeyValue> pairs = {};
 };
 
-// A key's parent is the last key before it that has no value and starts further left.
-void add_pair(Pair pair, std::deque<Pair>& pairs) {
+// Appends the pair and sets its parent: the last earlier key that has no value and is indented
+// less.
+void add_pair(KeyValue pair, std::deque<KeyValue>& pairs) {
   if (!pairs.empty()) {
     pairs.back().next_key = pair.key;
     pair.parent = pairs.back().value.empty() ? &pairs.back() : pairs.back().parent;
@@ -55,7 +57,7 @@ void add_pair(Pair pair, std::deque<Pair>& pairs) {
   pairs.push_back(pair);
 }
 
-void read_pairs(PairedText& source) {
+void read_pairs(ScannedFile& source) {
   for (std::uint32_t number = 1; number <= source.lines.line_count(); ++number) {
     const auto line = source.lines.line(number).substr(0, source.lines.line(number).find('#'));
     const auto column_of = [&](std::string_view part) {
@@ -76,50 +78,54 @@ void read_pairs(PairedText& source) {
   }
 }
 
-int shared_parents(const Pair* one, const Pair* other) {
+int count_shared_parents(const KeyValue* first, const KeyValue* other) {
   int count = 0;
-  while ((one = one->parent) && (other = other->parent) && one->key == other->key) ++count;
+  while ((first = first->parent) && (other = other->parent) && first->key == other->key) ++count;
   return count;
 }
 
-// 0: `written` is not where `rendered` comes from. A chart may give a value another key, but its
-// own defaults are not wrong, so an equal value is enough for an error about that value.
-int likeness(const Pair& rendered, const Pair& written, const ReportedFinding& found) {
-  const bool is_at_value = found.in_file->column > rendered.position.column;
-  const bool is_error = found.finding.what.severity == Severity::error;
-  if (rendered.key != written.key)
-    return is_error && is_at_value && rendered.value == written.value &&
+// Scores how likely it is that the pair `rendered` comes from `candidate`, where 0 means that it
+// does not. For an error about a value, an equal value under another key is a weak match, because a
+// chart may rename keys, and its own defaults are not wrong.
+int match_score(const KeyValue& rendered, const KeyValue& candidate,
+                const ReportedFinding& reported) {
+  const bool is_at_value = reported.in_file->column > rendered.position.column;
+  const bool is_error = reported.finding.what.severity == Severity::error;
+  if (rendered.key != candidate.key)
+    return is_error && is_at_value && rendered.value == candidate.value &&
            !is_one_of(rendered.value, {"", "0", "1", "true", "false"});
-  if (rendered.value != written.value && (is_at_value || written.value != template_action))
+  if (rendered.value != candidate.value && (is_at_value || candidate.value != template_action))
     return 0;
-  const bool is_enough = rendered.value.empty() ? rendered.next_key == written.next_key : is_error;
-  return 2 * (shared_parents(&rendered, &written) + int{is_enough});
+  const bool is_strong_match =
+      rendered.value.empty() ? rendered.next_key == candidate.next_key : is_error;
+  return 2 * (count_shared_parents(&rendered, &candidate) + int{is_strong_match});
 }
 
-// The findings about neighbours belong to a text, and to none of its objects.
+// Returns true for a result that belongs to the whole output and not to one object in it, such as
+// the result for links between installations.
 bool is_whole_output(const CheckResult& result) {
   return result.kind == "File";
 }
 
-class Tracer {
+class SourceLocator {
  public:
-  Tracer(const RenderedText& made, const discovery::ReadFile& read)
-      : render_(made.render), output_{{}, made.text} {
+  SourceLocator(const RenderedText& output, const discovery::ReadFile& read)
+      : render_(output.render), output_{{}, output.text} {
     read_pairs(output_);
     for (const std::string& file : render_.sources)
       if (!file.ends_with(".tgz") && !discovery::may_have_commands(file))
         read_pairs(sources_.emplace_back(file, read(file).value_or("")));
   }
 
-  void move(const CheckResult& result, ReportedFinding& found) const {
-    const auto line = found.place().value_or(Position{result.line, 1}).line;
-    const bool is_traced = found.in_file && move_to_source(found);
-    found.key_in_file.reset();
-    found.installations = {render_.place.text()};
+  void relocate(const CheckResult& result, ReportedFinding& reported) const {
+    const auto line = reported.place().value_or(Position{result.line, 1}).line;
+    const bool is_traced = reported.in_file && move_to_source(reported);
+    reported.key_in_file.reset();
+    reported.installations = {render_.place.text()};
     if (is_traced) return;
-    found.file.clear();
-    found.in_file.reset();
-    std::string& hint = found.finding.what.hint;
+    reported.file.clear();
+    reported.in_file.reset();
+    std::string& hint = reported.finding.what.hint;
     const std::string object =
         is_whole_output(result) ? "" : result.kind + ' ' + in_quotes(result.name) + ", ";
     hint = object + "line " + std::to_string(line) + " of `" + render_.command +
@@ -127,64 +133,69 @@ class Tracer {
   }
 
  private:
-  // Of equal lines, that in the later file wins; in one file, neither does.
-  bool move_to_source(ReportedFinding& found) const {
-    const Position at = *found.in_file;
+  // Moves the finding to the best matching line, and returns false if there is none. Among equal
+  // matches, the later file wins. Equal matches within one file are ambiguous, and do not count.
+  bool move_to_source(ReportedFinding& reported) const {
+    const Position position = *reported.in_file;
     const auto rendered = std::find_if(
-        output_.pairs.rbegin(), output_.pairs.rend(),
-        [at](const Pair& pair) { return pair.position <= Position{at.line, at.column + 1}; });
-    if (rendered == output_.pairs.rend() || rendered->position.line != at.line) return false;
-    const PairedText* source = nullptr;
-    const Pair* best = nullptr;
-    int most = 1;
-    for (const PairedText& one : sources_) {
-      for (const Pair& pair : one.pairs) {
-        const int score = likeness(*rendered, pair, found);
-        if (score < most) continue;
-        best = score == most && source == &one ? nullptr : &pair;
-        most = score;
-        source = &one;
+        output_.pairs.rbegin(), output_.pairs.rend(), [position](const KeyValue& pair) {
+          return pair.position <= Position{position.line, position.column + 1};
+        });
+    if (rendered == output_.pairs.rend() || rendered->position.line != position.line) return false;
+    const ScannedFile* source = nullptr;
+    const KeyValue* best = nullptr;
+    int best_score = 1;
+    for (const ScannedFile& file : sources_) {
+      for (const KeyValue& pair : file.pairs) {
+        const int score = match_score(*rendered, pair, reported);
+        if (score < best_score) continue;
+        best = score == best_score && source == &file ? nullptr : &pair;
+        best_score = score;
+        source = &file;
       }
     }
     if (best == nullptr) return false;
-    found.file = source->file;
-    found.in_file = {best->position.line, at.column > rendered->position.column
-                                              ? best->value_column
-                                              : best->position.column};
-    if (!found.excerpt.text().empty())
-      found.excerpt = Excerpts(source->lines).of(best->position.line, found.finding);
+    reported.file = source->file;
+    reported.in_file = {best->position.line, position.column > rendered->position.column
+                                                 ? best->value_column
+                                                 : best->position.column};
+    if (!reported.excerpt.text().empty())
+      reported.excerpt = Excerpts(source->lines).of(best->position.line, reported.finding);
     return true;
   }
 
   const discovery::Render& render_;
-  PairedText output_;
-  std::deque<PairedText> sources_;
+  ScannedFile output_;
+  std::deque<ScannedFile> sources_;
 };
 
 }  // namespace
 
-void map_findings_to_sources(const RenderedFiles& texts, const discovery::ReadFile& read,
+void map_findings_to_sources(const RenderedFiles& rendered_files, const discovery::ReadFile& read,
                              CheckRun& run) {
-  const auto move_to_declaration = [&texts](auto& one) {
-    if (const auto made = texts.rendered.find(one.file); made != texts.rendered.end())
-      std::tie(one.file, one.line) =
-          std::tie(made->second.render.place.file, made->second.render.place.line);
+  const auto move_to_declaration = [&rendered_files](auto& object) {
+    if (const auto output = rendered_files.rendered.find(object.file);
+        output != rendered_files.rendered.end())
+      std::tie(object.file, object.line) =
+          std::tie(output->second.render.place.file, output->second.render.place.line);
   };
-  std::map<const RenderedText*, Tracer> tracers;
+  std::map<const RenderedText*, SourceLocator> locators;
   for (CheckResult& result : run.report.results) {
-    std::vector<ReportedFinding*> all;
-    for_each_finding(result, [&all](ReportedFinding& found) { all.push_back(&found); });
-    for (ReportedFinding* found : all) {
-      found->finding.what.edits.clear();
-      found->edits_in_file.clear();
-      found->after_fix = FixOutcome::left;
-      const auto made = texts.rendered.find(file_of(result, *found));
-      if (made == texts.rendered.end()) continue;
-      if (made->second.render.has_secrets) {
-        policy::forget_values(found->finding.what);
-        found->excerpt = {};
+    std::vector<ReportedFinding*> findings;
+    for_each_finding(result,
+                     [&findings](ReportedFinding& reported) { findings.push_back(&reported); });
+    for (ReportedFinding* reported : findings) {
+      reported->finding.what.edits.clear();
+      reported->edits_in_file.clear();
+      reported->after_fix = FixOutcome::left;
+      const auto output = rendered_files.rendered.find(file_of(result, *reported));
+      if (output == rendered_files.rendered.end()) continue;
+      if (output->second.render.has_secrets) {
+        policy::forget_values(reported->finding.what);
+        reported->excerpt = {};
       }
-      tracers.try_emplace(&made->second, made->second, read).first->second.move(result, *found);
+      locators.try_emplace(&output->second, output->second, read)
+          .first->second.relocate(result, *reported);
     }
     result.patch_edits.clear();
     move_to_declaration(result);
