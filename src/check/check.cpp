@@ -52,7 +52,7 @@ void hide_file_values(std::vector<kube::PatchOp>& patch,
   }
 }
 
-CheckRun finished(CheckRun run, const CheckOptions& options) {
+CheckRun finalize_run(CheckRun run, const CheckOptions& options) {
   assign_results_to_installations(options.installations, run.report);
   mark_already_upgraded(options, run.report);
   for (CheckResult& result : run.report.results)
@@ -60,7 +60,8 @@ CheckRun finished(CheckRun run, const CheckOptions& options) {
   return run;
 }
 
-// Also checks each `--values` file alone, to find errors that a later file hides.
+// Runs check_texts(). For Helm values that the user listed, it also checks each `--values` file
+// alone, to find errors that a later file hides.
 CheckRun check_with_layers(const policy::Policy& policy, const CheckOptions& options,
                            std::vector<NamedText> texts) {
   if (options.input != InputKind::helm_values || !options.installations.empty())
@@ -77,10 +78,10 @@ CheckReport check_for_version(const policy::Policy& policy, CheckOptions options
   return check_with_layers(policy, options, texts).report;
 }
 
-// Borrows the policy and the options.
-Checks checks_for(const policy::Policy& policy, const CheckOptions& options) {
-  const auto check = [&policy](const CheckOptions& own, std::vector<NamedText> texts) {
-    return check_with_layers(policy, own, std::move(texts));
+// Returns the callbacks that fix_texts() needs. They must not outlive `policy` and `options`.
+Checks make_fix_checks(const policy::Policy& policy, const CheckOptions& options) {
+  const auto check = [&policy](const CheckOptions& fix_options, std::vector<NamedText> texts) {
+    return check_with_layers(policy, fix_options, std::move(texts));
   };
   const auto loses_traces = [&policy, &options](const auto& before, const auto& after) {
     return edits_may_lose_traces(policy, options, resolve_all(policy, options, before).parts,
@@ -93,16 +94,18 @@ Checks checks_for(const policy::Policy& policy, const CheckOptions& options) {
 
 CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
                    std::vector<NamedText> texts) {
-  const auto is_unpinned = [](const auto* one) { return find_unpinned_container(*one) != nullptr; };
+  const auto is_unpinned = [](const auto* installation) {
+    return find_unpinned_container(*installation) != nullptr;
+  };
   if (std::ranges::none_of(options.installations, is_unpinned))
-    return finished(check_with_layers(policy, options, std::move(texts)), options);
+    return finalize_run(check_with_layers(policy, options, std::move(texts)), options);
   CheckRun run = check_with_layers(policy, options, texts);
-  const auto again = [&](auto version) {
+  const auto recheck = [&](auto version) {
     return check_for_version(policy, options, version, texts);
   };
-  report_unpinned_images(options, again, policy::FindingCollector(policy.model(), options.now),
+  report_unpinned_images(options, recheck, policy::FindingCollector(policy.model(), options.now),
                          run.report);
-  return finished(std::move(run), options);
+  return finalize_run(std::move(run), options);
 }
 
 CheckRun resolve_all(const policy::Policy& policy, const CheckOptions& options,
@@ -114,13 +117,13 @@ CheckRun resolve_all(const policy::Policy& policy, const CheckOptions& options,
 
 CheckRun fix_all(const policy::Policy& policy, const CheckOptions& options,
                  std::vector<NamedText> texts, const FixTarget& target) {
-  const Checks checks = checks_for(policy, options);
-  return finished(fix_texts(options, std::move(texts), checks, target), options);
+  const Checks checks = make_fix_checks(policy, options);
+  return finalize_run(fix_texts(options, std::move(texts), checks, target), options);
 }
 
 CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
                       const std::vector<NamedText>& texts) {
-  const Checks checks = checks_for(policy, options);
+  const Checks checks = make_fix_checks(policy, options);
   CheckRun run = checks.check(options, texts);
   std::set<tempo::Version> running;
   for (const CheckResult& result : run.report.results)
@@ -128,7 +131,7 @@ CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
   for (const tempo::Version version : running)
     note_new_findings(check_for_version(policy, options, version, texts), version, run.report);
   note_fix_outcomes(report_after_fix(options, texts, checks), run.report);
-  return finished(std::move(run), options);
+  return finalize_run(std::move(run), options);
 }
 
 CheckReport check_links(const policy::Policy& policy, const CheckOptions& options,
@@ -142,18 +145,18 @@ CheckReport check_links(const policy::Policy& policy, const CheckOptions& option
 void check_installations(const policy::Policy& policy, const CheckOptions& options,
                          std::vector<ResolvedInstallation> parts, CheckReport& report) {
   const policy::FindingCollector collector(policy.model(), options.now);
-  const ResolvedInstallations all = join_parts(policy, options.tempo, std::move(parts));
-  auto findings = check_provisioning(policy, options, all);
-  std::ranges::move(check_shared_storage(policy, options, all.tempos),
+  const ResolvedInstallations installations = join_parts(policy, options.tempo, std::move(parts));
+  auto findings = check_provisioning(policy, options, installations);
+  std::ranges::move(find_storage_conflicts(policy, options, installations.tempos),
                     std::back_inserter(findings));
-  for (auto& [place, what, tempo] : findings) {
-    const Position position = what.position = {place.line, 1};
-    const std::string& space = place.namespace_name;
-    collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(what)},
+  for (auto& [place, diagnostic, tempo] : findings) {
+    const Position position = diagnostic.position = {place.line, 1};
+    const std::string& namespace_name = place.namespace_name;
+    collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(diagnostic)},
                    .in_file = position,
                    .installations = {tempo.text()}},
-                  report.results.emplace_back(
-                      make_file_result(place, space.empty() ? options.namespace_name : space)));
+                  report.results.emplace_back(make_file_result(
+                      place, namespace_name.empty() ? options.namespace_name : namespace_name)));
   }
 }
 

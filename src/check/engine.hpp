@@ -1,4 +1,4 @@
-// The three steps that every way in takes: resolve, judge, place.
+// Runs the three steps that every kind of input goes through: resolve, judge and place.
 #pragma once
 
 #include <vector>

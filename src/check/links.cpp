@@ -1,4 +1,4 @@
-// Chooses what each installation shows to its neighbours, and links them.
+// Collects the Services and addresses of all installations, and finds the links between them.
 #include "tempo_admission/discovery/links.hpp"
 #include <set>
 #include <span>
@@ -12,43 +12,50 @@
 namespace tempo_admission::check {
 namespace {
 
-// The places of the renders whose values alone say how Tempo runs.
-std::set<std::string> renders_known_by_values(const ServicesByRelease& of_releases) {
+// Returns the locations of the rendered releases whose Services are fully known from their Helm
+// values alone.
+std::set<std::string> renders_known_by_values(const ServicesByRelease& release_services) {
   std::set<std::string> renders;
-  for (const auto& [release, exposed] : of_releases)
+  for (const auto& [release, exposed] : release_services)
     if (release->is_rendered && !release->exposed.is_output && exposed.is_known)
       renders.insert(release->render);
   return renders;
 }
 
-// Values and the output that is made of them describe one Tempo, so only one of them counts. The
-// values are preferred, because their findings have exact lines.
-bool counts_as_neighbour(const discovery::Installation& one,
-                         const std::set<std::string>& known_by_values) {
-  if (one.render.empty()) return true;
-  if (known_by_values.contains(one.render)) return !one.exposed.is_output;
-  return !one.is_rendered;
+// Returns true if the installation takes part in linking. Helm values and their rendered output
+// describe the same installation, so only one of the two counts. The values are preferred, because
+// their findings have exact line numbers.
+bool should_be_linked(const discovery::Installation& installation,
+                      const std::set<std::string>& known_by_values) {
+  if (installation.render.empty()) return true;
+  if (known_by_values.contains(installation.render)) return !installation.exposed.is_output;
+  return !installation.is_rendered;
 }
 
-std::vector<discovery::ExposedServices> chosen_services(
-    std::span<const discovery::Installation> installations, const ServicesByRelease& of_releases) {
-  const std::set<std::string> known_by_values = renders_known_by_values(of_releases);
-  std::vector<discovery::ExposedServices> chosen;
-  for (const discovery::Installation& one : installations) {
-    if (!counts_as_neighbour(one, known_by_values)) continue;
-    if (one.release && !of_releases.contains(&one)) continue;
+std::vector<discovery::ExposedServices> collect_exposed_services(
+    std::span<const discovery::Installation> installations,
+    const ServicesByRelease& release_services) {
+  const std::set<std::string> known_by_values = renders_known_by_values(release_services);
+  std::vector<discovery::ExposedServices> services;
+  for (const discovery::Installation& installation : installations) {
+    if (!should_be_linked(installation, known_by_values)) continue;
+    if (installation.release && !release_services.contains(&installation)) continue;
     for (auto& endpoint :
-         chosen.emplace_back(one.release ? of_releases.at(&one) : one.exposed).endpoints)
-      endpoint.has_tokens = !one.provisioning.declarations.empty();
+         services
+             .emplace_back(installation.release ? release_services.at(&installation)
+                                                : installation.exposed)
+             .endpoints)
+      endpoint.has_tokens = !installation.provisioning.declarations.empty();
   }
-  return chosen;
+  return services;
 }
 
 }  // namespace
 
-std::vector<discovery::Link> links_in(const LinkSources& all) {
-  return discovery::resolve_links(chosen_services(all.installations, all.of_releases),
-                                  all.external_references);
+std::vector<discovery::Link> links_in(const LinkSources& sources) {
+  return discovery::resolve_links(
+      collect_exposed_services(sources.installations, sources.of_releases),
+      sources.external_references);
 }
 
 }  // namespace tempo_admission::check

@@ -36,32 +36,35 @@ namespace {
 using discovery::Content;
 using discovery::Installation;
 
-// Each ConfigMap stands for a file of its own name.
+// Checks the ConfigMaps that a workload mounts. It treats each ConfigMap as a file with the
+// ConfigMap's name.
 class MountedCheck {
  public:
   MountedCheck(const policy::Policy& policy, const CheckOptions& options,
                const ConfigMapsByName& config_maps)
       : policy_(policy), options_(options), config_maps_(config_maps) {}
 
-  [[nodiscard]] std::vector<Installation> installations_of(
+  [[nodiscard]] std::vector<Installation> find_installations(
       const discovery::FileFacts& workload) const {
     std::vector<discovery::FileFacts> facts{workload};
     for (const auto& [name, object] : config_maps_)
       facts.push_back(
           discovery::facts_of_config_map({name, 1, options_.namespace_name}, name, object));
     const auto no_text = [](const std::string&) { return std::optional<std::string>(); };
-    std::vector<Installation> found = discovery::survey(facts, {}, no_text).installations;
-    std::erase_if(found, [](const Installation& one) { return one.readers.empty(); });
-    return found;
+    std::vector<Installation> installations = discovery::survey(facts, {}, no_text).installations;
+    std::erase_if(installations,
+                  [](const Installation& installation) { return installation.readers.empty(); });
+    return installations;
   }
 
-  // The files count for a comparison even where no rule selects them.
-  [[nodiscard]] ResolvedInstallation with_texts(const Installation& one,
-                                                const yaml::Limits& limits) const {
-    ResolvedInstallation part{one};
-    part.setup.image_tag = one.tempo_version;
-    part.setup.containers = running_containers(one);
-    for (const discovery::TempoFile& file : one.files) {
+  // Returns the installation together with the contents of its files. Files that no rule selects
+  // are included, because a comparison needs them too.
+  [[nodiscard]] ResolvedInstallation load_installation_files(const Installation& installation,
+                                                             const yaml::Limits& limits) const {
+    ResolvedInstallation part{installation};
+    part.setup.image_tag = installation.tempo_version;
+    part.setup.containers = running_containers(installation);
+    for (const discovery::TempoFile& file : installation.files) {
       if (file.kind == Content::other) continue;
       const kube::Object& object = config_maps_.at(file.file);
       if (part.setup.image_tag.empty())
@@ -75,18 +78,19 @@ class MountedCheck {
     return part;
   }
 
-  // tempo.yaml is judged first, so that costly tenants cannot hide an error in it.
-  [[nodiscard]] std::vector<CheckResult> judge(const Installation& one) const {
-    const Installation* const only = &one;
+  // Checks each ConfigMap of the installation. tempo.yaml comes first, so that tenants that use up
+  // the work budget cannot hide an error in it.
+  [[nodiscard]] std::vector<CheckResult> judge(const Installation& installation) const {
+    const Installation* const installation_ptr = &installation;
     CheckOptions options = options_;
-    options.installations = {&only, 1};
+    options.installations = {&installation_ptr, 1};
     const SetupIndex setups(options);
     std::vector<CheckResult> results;
-    for (const discovery::TempoFile& file : one.files) {
+    for (const discovery::TempoFile& file : installation.files) {
       if (file.kind == Content::other ||
           std::ranges::count(results, file.file, &CheckResult::name) > 0)
         continue;
-      const Creation creation = creation_named(file.file);
+      const Creation creation = config_map_creation(file.file);
       const Subject subject{.file = file.file, .asked = creation};
       for (const InputGroup& group : setups.input_groups_for(subject))
         results.push_back(judge(creation, group.inputs.front()));
@@ -95,7 +99,7 @@ class MountedCheck {
   }
 
  private:
-  [[nodiscard]] Creation creation_named(const std::string& name) const {
+  [[nodiscard]] Creation config_map_creation(const std::string& name) const {
     return {.object = {},
             .group = {},
             .version = "v1",
@@ -113,15 +117,15 @@ class MountedCheck {
                                                          .setup = input.setup,
                                                          .holder = input.holder,
                                                          .terms = options_.tempo});
-    InputResult checked{.input = &input};
-    checked.result.name = creation.name;
+    InputResult input_result{.input = &input};
+    input_result.result.name = creation.name;
     for (policy::Finding& finding : decision.findings) {
-      checked.texts.try_emplace(finding.key, object.data().find(finding.key).value_or(""));
-      checked.result.findings.push_back({std::move(finding)});
+      input_result.texts.try_emplace(finding.key, object.data().find(finding.key).value_or(""));
+      input_result.result.findings.push_back({std::move(finding)});
     }
-    drop_findings_on_unknown_values(checked, input.setup.gaps);
-    downgrade_uncertain(checked.result, input.setup.gaps);
-    return std::move(checked.result);
+    drop_findings_on_unknown_values(input_result, input.setup.gaps);
+    downgrade_uncertain(input_result.result, input.setup.gaps);
+    return std::move(input_result.result);
   }
 
   const policy::Policy& policy_;
@@ -137,14 +141,15 @@ MountedCheckResult check_mounted_config_maps(const policy::Policy& policy,
                                              const ConfigMapsByName& config_maps,
                                              const yaml::Limits& unpack_limits) {
   const MountedCheck check(policy, options, config_maps);
-  MountedCheckResult run{.installations = check.installations_of(workload)};
+  MountedCheckResult run{.installations = check.find_installations(workload)};
   std::vector<ResolvedInstallation> parts;
-  for (const Installation& one : run.installations) {
-    for (CheckResult& result : check.judge(one)) run.results.push_back(std::move(result));
-    parts.push_back(check.with_texts(one, unpack_limits));
+  for (const Installation& installation : run.installations) {
+    for (CheckResult& result : check.judge(installation)) run.results.push_back(std::move(result));
+    parts.push_back(check.load_installation_files(installation, unpack_limits));
   }
-  for (const ResolvedInstallation& one : join_parts(policy, options.tempo, std::move(parts)).tempos)
-    run.setups.push_back(setup_with_version(policy, options.tempo, one));
+  for (const ResolvedInstallation& resolved :
+       join_parts(policy, options.tempo, std::move(parts)).tempos)
+    run.setups.push_back(setup_with_version(policy, options.tempo, resolved));
   return run;
 }
 

@@ -1,4 +1,5 @@
-// What the webhook does at the next edit of a stored object: it does not know who reads the object.
+// Predicts how the webhook would answer the next edit of a stored object. Unlike a scan, the
+// webhook does not know which workloads read the object.
 #include <algorithm>
 #include <cstddef>
 #include <string>
@@ -32,40 +33,45 @@ namespace tempo_admission::check {
 namespace {
 using enum policy::Mode;
 
-// A ratchet excuses what stops Tempo only while the file stays as it is.
+// Returns true if the finding would block an edit once its rule is enforced. That includes an old
+// error that stops Tempo, because the ratchet tolerates it only while the file is unchanged.
 bool refuses_edit_if_enforced(const policy::Finding& finding) {
   return !finding.evidence.has(policy::Evidence::unlabelled) &&
          (denies_if_enforced(finding) || finding.what.counts_as_stopping());
 }
 
-bool denies_edit(const policy::Decision& stored, policy::Mode enforced) {
-  return std::ranges::any_of(stored.findings, [&](const policy::Finding& finding) {
+bool denies_edit(const policy::Decision& decision, policy::Mode enforced) {
+  return std::ranges::any_of(decision.findings, [&](const policy::Finding& finding) {
     return finding.mode == enforced && refuses_edit_if_enforced(finding);
   });
 }
 
-// A report lists only the first findings of a file, but must name every tenant that is blocked.
+// Returns `terms` adjusted to simulate an edit of every tenant. It also raises the cap on findings,
+// because the report must list every blocked tenant.
 policy::Terms with_every_tenant_edited(policy::Terms terms, const CheckResult& stored) {
   constexpr std::size_t max_blocked_edits = 10'000;  // docs/limits.md lists it
   terms.edits_every_tenant = true;
   terms.max_findings = max_blocked_edits;
-  terms.has_overrides_api = std::ranges::any_of(stored.findings, [](const ReportedFinding& found) {
-    return found.finding.what.detail == Detail::may_gain_processors;
-  });
+  terms.has_overrides_api =
+      std::ranges::any_of(stored.findings, [](const ReportedFinding& reported) {
+        return reported.finding.what.detail == Detail::may_gain_processors;
+      });
   return terms;
 }
 
-// The ratchet excuses the faults of other tenants only in an overrides file that Tempo runs with.
-void add_refused_edits(policy::Decision of_edits, const policy::Policy& policy,
+// Adds the findings that would block an edit to the result's blocked or audited edits. A finding
+// blocks only its own tenant if its rule has a ratchet and Tempo can run with the overrides file.
+// Otherwise it blocks every edit.
+void add_refused_edits(policy::Decision edit_decision, const policy::Policy& policy,
                        CheckResult& result) {
   const policy::Mode enforced = strictest_mode(policy);
-  const bool has_overrides = std::ranges::count(of_edits.files, policy::TextFormat::overrides,
+  const bool has_overrides = std::ranges::count(edit_decision.files, policy::TextFormat::overrides,
                                                 &policy::FileVerdict::kind) > 0;
-  for (policy::Finding& finding : of_edits.findings) {
+  for (policy::Finding& finding : edit_decision.findings) {
     if (!refuses_edit_if_enforced(finding)) continue;
-    const bool spares_others =
+    const bool blocks_one_tenant =
         has_overrides && !finding.what.counts_as_stopping() && rule_has_ratchet(policy, finding);
-    std::string tenant = spares_others ? finding.what.tenant_name : "";
+    std::string tenant = blocks_one_tenant ? finding.what.tenant_name : "";
     tempo::redact(tenant);
     tempo::redact_urls(tenant);
     auto& edits = finding.mode == enforced ? result.blocked_edits : result.audited_edits;
@@ -73,8 +79,8 @@ void add_refused_edits(policy::Decision of_edits, const policy::Policy& policy,
   }
 }
 
-void add_names(const std::vector<BlockedEdit>& edits, const CheckResult& result,
-               RefusedEdits& names) {
+void add_refused_names(const std::vector<BlockedEdit>& edits, const CheckResult& result,
+                       RefusedEdits& names) {
   for (const BlockedEdit& edit : edits) {
     if (edit.tenant.empty())
       names.objects.insert(name_in_namespace(result));
@@ -83,12 +89,13 @@ void add_names(const std::vector<BlockedEdit>& edits, const CheckResult& result,
   }
 }
 
-// A scan does not know who writes.
+// Returns true if the finding denies a write because of its content. Denials because of the user
+// are ignored, since a scan does not know who will write.
 bool refuses_content(const policy::Finding& finding) {
   return denies(finding) && finding.what.cause != Cause::caller;
 }
 
-bool depends_on_edit(const CheckResult& result) {
+bool needs_edit_decision(const CheckResult& result) {
   return !result.allowed() || result.kind == "Service";
 }
 
@@ -98,12 +105,12 @@ bool passes_despite_errors(const CheckResult& result, const policy::Decision& ed
 }
 
 bool has_finding(const CheckResult& result, const FindingInfo& info) {
-  return std::ranges::any_of(result.findings, [&](const ReportedFinding& found) {
-    return found.finding.what.code == info.code;
+  return std::ranges::any_of(result.findings, [&](const ReportedFinding& reported) {
+    return reported.finding.what.code == info.code;
   });
 }
 
-// Empty if new annotations can do no harm.
+// Returns why adding annotations to the Service could do harm, or "" if it is safe.
 std::string risk_of_annotating(const kube::Object& service, const CheckResult& result) {
   if (policy::is_load_balancer(service))
     return "it is a LoadBalancer, which a new annotation may replace";
@@ -111,61 +118,67 @@ std::string risk_of_annotating(const kube::Object& service, const CheckResult& r
                                     : "";
 }
 
-// A guess about the collector does not block enforcing.
-bool is_certain_wrong_scrape(const ReportedFinding& found) {
-  const Diagnostic& what = found.finding.what;
-  return what.code == code::manifest_scrape_fails.code ||
-         (what.code == code::manifest_scraped_twice.code &&
-          what.detail != Detail::depends_on_collector);
+// Returns true for a failing or duplicate scrape, unless the finding depends on how the collector
+// is configured. Such a guess must not count against enforcing.
+bool is_certain_wrong_scrape(const ReportedFinding& reported) {
+  const Diagnostic& diagnostic = reported.finding.what;
+  return diagnostic.code == code::manifest_scrape_fails.code ||
+         (diagnostic.code == code::manifest_scraped_twice.code &&
+          diagnostic.detail != Detail::depends_on_collector);
 }
 
-// No command is printed that would do harm, or nothing.
-void withhold_patch_command(const std::string& why, CheckResult& result) {
-  for (ReportedFinding& found : result.findings) {
-    if (!is_about_missing_annotation(found.finding) && found.finding.update.empty()) continue;
-    const bool is_required = found.finding.what.severity == Severity::error;
-    found.finding.what.hint =
+// Replaces the hints that suggest a patch command with `reason`, which explains why the command
+// would do harm or have no effect.
+void withhold_patch_command(const std::string& reason, CheckResult& result) {
+  for (ReportedFinding& reported : result.findings) {
+    if (!is_about_missing_annotation(reported.finding) && reported.finding.update.empty()) continue;
+    const bool is_required = reported.finding.what.severity == Severity::error;
+    reported.finding.what.hint =
         (is_required ? "write them in the Service; the scan does not have them added, because "
                      : "leave it as it is, because ") +
-        why;
-    found.finding.step.reset();
+        reason;
+    reported.finding.step.reset();
   }
 }
 
-// Without the webhook, a port that a hint removes would stay removed, and all ports be scraped.
-void reword(policy::Finding& finding, const CheckResult& result, policy::Mode of_webhook) {
-  const bool is_enforced = !result.is_unguarded && std::min(finding.mode, of_webhook) == enforce;
+// Adds a caveat to a hint that works only while the webhook enforces the rule. For example, without
+// the webhook a removed port annotation would stay removed, and all ports would be scraped.
+void add_enforcement_caveat(policy::Finding& finding, const CheckResult& result,
+                            policy::Mode webhook_mode) {
+  const bool is_enforced = !result.is_unguarded && std::min(finding.mode, webhook_mode) == enforce;
   std::string& hint = finding.what.hint;
   if (finding.step && finding.step->needs_webhook && !is_enforced)
     hint.insert(std::min(finding.step->start, hint.size()),
                 "once the webhook enforces this rule, ");
 }
 
-// For an object whose next edit passes: the errors that refuse its creation pass by the ratchet.
-void note_tolerated(const policy::Decision& of_creation, const policy::FindingCollector& collector,
-                    CheckResult& result) {
-  const auto refusal = std::ranges::find_if(of_creation.findings, refuses_content);
-  if (refusal == of_creation.findings.end()) return;
-  for (ReportedFinding& found : result.findings)
-    found.is_tolerated =
-        denies(found.finding) &&
-        std::ranges::any_of(of_creation.findings, [&](const policy::Finding& one) {
-          return one.rule == found.finding.rule && one.what.code == found.finding.what.code;
+// Reports that a ConfigMap cannot be restored from a backup, and marks the errors that are the
+// cause as tolerated. The ratchet lets them pass in an edit, but not in a creation.
+void report_not_restorable(const policy::Decision& creation_decision,
+                           const policy::FindingCollector& collector, CheckResult& result) {
+  const auto refusal = std::ranges::find_if(creation_decision.findings, refuses_content);
+  if (refusal == creation_decision.findings.end()) return;
+  for (ReportedFinding& reported : result.findings)
+    reported.is_tolerated =
+        denies(reported.finding) &&
+        std::ranges::any_of(creation_decision.findings, [&](const policy::Finding& candidate) {
+          return candidate.rule == reported.finding.rule &&
+                 candidate.what.code == reported.finding.what.code;
         });
-  Diagnostic what = diagnostic(
+  Diagnostic problem = diagnostic(
       code::scan_not_restorable, {},
       "an enforcing webhook refuses to restore this ConfigMap from a backup, because of its errors",
       "fix or suppress them, or add the user who restores to exempt.users in the policy");
-  collector.add({{"scan", audit, refusal->key, std::move(what)}}, result);
+  collector.add({{"scan", audit, refusal->key, std::move(problem)}}, result);
 }
 
-void show_as_at_edit(const policy::Decision& edit_decision, policy::Mode of_webhook,
-                     CheckResult& result) {
+void adjust_findings_to_edit(const policy::Decision& edit_decision, policy::Mode webhook_mode,
+                             CheckResult& result) {
   const bool is_allowed = !denies_edit(edit_decision, enforce);
-  for (ReportedFinding& found : result.findings) {
-    reword(found.finding, result, of_webhook);
-    if (is_allowed && denies(found.finding))
-      found.finding.mode = result.is_unguarded ? audit : warn;
+  for (ReportedFinding& reported : result.findings) {
+    add_enforcement_caveat(reported.finding, result, webhook_mode);
+    if (is_allowed && denies(reported.finding))
+      reported.finding.mode = result.is_unguarded ? audit : warn;
   }
 }
 
@@ -181,12 +194,12 @@ void StoredObjects::report_unguarded_files(const kube::AdmissionRequest& update,
   const std::string selector =
       excluded_namespaces_.contains(update.namespace_name) ? "namespaceSelector" : "objectSelector";
   for (const std::string& key : result.keys) {
-    const auto why = is_sent
-                         ? unguarded(policy_, update, key)
-                         : policy::NotJudged{key, "the webhook's " + selector + " leaves it out"};
-    if (why.reason.empty()) continue;
+    const auto not_judged =
+        is_sent ? unguarded(policy_, update, key)
+                : policy::NotJudged{key, "the webhook's " + selector + " leaves it out"};
+    if (not_judged.reason.empty()) continue;
     policy::Finding finding =
-        unguarded_file_finding(policy_, update, why, result, options_.tempo.kubectl);
+        unguarded_file_finding(policy_, update, not_judged, result, options_.tempo.kubectl);
     if (!is_sent) {
       finding.what.hint = "widen the selector";
       finding.rule_to_add.clear();
@@ -205,8 +218,8 @@ policy::Decision StoredObjects::decide_edit(const policy::Policy& policy,
       {.request = update, .phase = kube::Phase::mutate, .now = options_.now, .terms = terms});
 }
 
-// To enforce is to raise the policy's strictest mode, so a rule that is held below it counts as
-// audited.
+// Records which edits the webhook would refuse or patch if the policy were enforced. Enforcing
+// raises only the policy's strictest mode, so rules in a lower mode count as audited.
 void StoredObjects::record_effect_of_enforcing(const kube::AdmissionRequest& update,
                                                CheckResult& result) {
   Summary summary;
@@ -219,10 +232,11 @@ void StoredObjects::record_effect_of_enforcing(const kube::AdmissionRequest& upd
     return hit.would_patch && hit.mode == strictest;
   });
   add_refused_edits(std::move(decision), policy_, result);
-  NamespaceReadiness& row = stored_.namespaces[result.namespace_name];
-  if (is_patched && result.blocked_edits.empty()) row.patched.insert(name_in_namespace(result));
-  add_names(result.blocked_edits, result, row.blocked);
-  add_names(result.audited_edits, result, row.audited);
+  NamespaceReadiness& readiness = stored_.namespaces[result.namespace_name];
+  if (is_patched && result.blocked_edits.empty())
+    readiness.patched.insert(name_in_namespace(result));
+  add_refused_names(result.blocked_edits, result, readiness.blocked);
+  add_refused_names(result.audited_edits, result, readiness.audited);
 }
 
 void StoredObjects::plan_annotations(const kube::Object& service,
@@ -230,19 +244,20 @@ void StoredObjects::plan_annotations(const kube::Object& service,
   std::string risk = risk_of_annotating(service, result);
   if (!risk.empty()) withhold_patch_command(risk, result);
   result.lacks_tempo_labels = !is_recognized(policy_, service);
-  const bool lacks_some = std::ranges::any_of(edit_decision.rules, &policy::RuleHit::would_patch);
+  const bool lacks_annotations =
+      std::ranges::any_of(edit_decision.rules, &policy::RuleHit::would_patch);
   if (!webhook_.annotates || webhook_.mode.value_or(enforce) != enforce ||
       edit_decision.patch.empty())
     return;
   if (risk.empty() && result.lacks_tempo_labels)
     risk = "the scanner may patch only Services with Tempo's name or chart label";
   if (!risk.empty()) {
-    if (!lacks_some) return;
-    Diagnostic what =
+    if (!lacks_annotations) return;
+    Diagnostic problem =
         diagnostic(code::scan_not_annotated, {}, "the scan skips this Service, because " + risk,
                    "the webhook adds the annotations when the Service is next written");
     policy::FindingCollector(policy_.model(), options_.now)
-        .add({{"scan", audit, {}, std::move(what)}}, result);
+        .add({{"scan", audit, {}, std::move(problem)}}, result);
     return;
   }
   stored_.to_annotate.push_back({result.namespace_name, result.name,
@@ -250,7 +265,8 @@ void StoredObjects::plan_annotations(const kube::Object& service,
                                  annotations_in(edit_decision.patch)});
 }
 
-// Errors stay errors, whatever the webhook does about them.
+// Simulates an edit of the stored object, and adjusts `result` to the webhook's answer. The modes
+// of findings may change, but their severities do not.
 void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& result) {
   const kube::AdmissionRequest creation = update;
   update.operation = kube::Operation::update;
@@ -262,58 +278,61 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
   else if (result.keys.empty())
     stored_.namespaces[result.namespace_name].unguarded.insert(name_in_namespace(result));
   policy::Decision decision;
-  if (is_sent && depends_on_edit(result)) decision = decide_edit(policy_, update, options_.tempo);
+  if (is_sent && needs_edit_decision(result))
+    decision = decide_edit(policy_, update, options_.tempo);
   if (result.kind == "Service") {
     result.is_unguarded = decision.rules.empty();
     if (is_sent && std::ranges::none_of(decision.rules, &policy::RuleHit::would_patch))
       withhold_patch_command("its rule is only for new Services", result);
     plan_annotations(update.object, decision, result);
   }
-  std::erase_if(result.findings, [&](const ReportedFinding& found) {
-    return !is_sent && found.finding.what.code == code::manifest_webhook_refuses.code;
+  std::erase_if(result.findings, [&](const ReportedFinding& reported) {
+    return !is_sent && reported.finding.what.code == code::manifest_webhook_refuses.code;
   });
   if (passes_despite_errors(result, decision))
-    note_tolerated(decide_edit(policy_, creation, options_.tempo),
-                   policy::FindingCollector(policy_.model(), options_.now), result);
-  show_as_at_edit(decision, webhook_.mode.value_or(audit), result);
+    report_not_restorable(decide_edit(policy_, creation, options_.tempo),
+                          policy::FindingCollector(policy_.model(), options_.now), result);
+  adjust_findings_to_edit(decision, webhook_.mode.value_or(audit), result);
 }
 
-// Such a file gets no finding, but a suppression of scan/unguarded is meant for it too.
+// Lists an unchecked file in its namespace's readiness. The file gets no finding, but a suppression
+// of scan/unguarded applies to it too.
 void StoredObjects::record_unjudged_file(const NotJudgedObject& file) {
-  NamespaceReadiness& row = stored_.namespaces[file.namespace_name];
+  NamespaceReadiness& readiness = stored_.namespaces[file.namespace_name];
   if (guarded_secrets_.contains(file.file + '/' + file.key)) {
-    row.unread_secrets.insert(name_in_namespace(file));
+    readiness.unread_secrets.insert(name_in_namespace(file));
     return;
   }
-  CheckResult stand_in;
-  stand_in.namespace_name = file.namespace_name;
+  CheckResult placeholder;
+  placeholder.namespace_name = file.namespace_name;
   if (policy::FindingCollector(policy_.model(), options_.now)
           .add({{"scan", audit, file.key, diagnostic(code::scan_unguarded, {}, file.reason)}},
-               stand_in))
-    row.unguarded.insert(name_in_namespace(file));
-  record_used_suppressions(stand_in);
+               placeholder))
+    readiness.unguarded.insert(name_in_namespace(file));
+  record_used_suppressions(placeholder);
 }
 
 void StoredObjects::summarize_namespaces() {
   for (const CheckResult& result : stored_.report.results) {
-    NamespaceReadiness& row = stored_.namespaces[result.namespace_name];
+    NamespaceReadiness& readiness = stored_.namespaces[result.namespace_name];
     Summary summary;
-    row.errors += (summary += result).errors;
-    row.is_cut |= summary.is_cut;
-    row.cannot_restart |= std::ranges::any_of(result.findings, fails_new_pods);
+    readiness.errors += (summary += result).errors;
+    readiness.is_cut |= summary.is_cut;
+    readiness.cannot_restart |= std::ranges::any_of(result.findings, fails_new_pods);
     if (std::ranges::any_of(result.findings, is_certain_wrong_scrape))
-      row.wrongly_scraped.insert(name_in_namespace(result));
-    if (has_finding(result, code::scan_unguarded)) row.unguarded.insert(name_in_namespace(result));
+      readiness.wrongly_scraped.insert(name_in_namespace(result));
+    if (has_finding(result, code::scan_unguarded))
+      readiness.unguarded.insert(name_in_namespace(result));
   }
   for (const auto& [key, file] : not_judged_)
     if (!possibly_foreign_files_.contains(key)) record_unjudged_file(file);
-  for (auto& [name, row] : stored_.namespaces) {
-    row.is_exempt =
+  for (auto& [name, readiness] : stored_.namespaces) {
+    readiness.is_exempt =
         policy::exempts_namespace(policy_, name) || namespace_ceiling(policy_, name) == off;
-    if (!row.is_exempt && !excluded_namespaces_.contains(name))
-      row.mode = under_ceiling(strictest_mode(in_namespace(policy_, name)),
-                               webhook_.mode.value_or(enforce));
-    row.is_complete = stored_.failures.empty();
+    if (!readiness.is_exempt && !excluded_namespaces_.contains(name))
+      readiness.mode = under_ceiling(strictest_mode(in_namespace(policy_, name)),
+                                     webhook_.mode.value_or(enforce));
+    readiness.is_complete = stored_.failures.empty();
   }
 }
 

@@ -31,16 +31,17 @@ namespace {
 using discovery::Content;
 using discovery::Installation;
 
-std::string_view without_mark(std::string_view text) {
+std::string_view strip_byte_order_mark(std::string_view text) {
   return text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
 }
 
-void add_once(const Installation& installation, Group& group) {
+void add_installation_once(const Installation& installation, Group& group) {
   if (group.installations.empty() || group.installations.back() != &installation)
     group.installations.push_back(&installation);
 }
 
-// A Tempo is resolved together with the release whose limits it mounts.
+// Returns the files that are needed to resolve a Helm release. They include the file of any other
+// release whose limits it mounts.
 std::vector<std::string> files_of_release(const Installation& installation) {
   auto files = files_of(installation.release.value());
   files.push_back(installation.place.file);
@@ -48,24 +49,27 @@ std::vector<std::string> files_of_release(const Installation& installation) {
   return files;
 }
 
-// Releases that share a file are one group, so that the file is parsed and edited once.
-void add_groups_of_values(Plan& plan) {
+// Adds the groups of Helm values. Releases that share a file go into one group, so that the file is
+// parsed and edited only once.
+void add_values_groups(Plan& plan) {
   std::vector<Group> groups;
-  std::map<std::string, std::size_t> numbers;  // by file
+  std::map<std::string, std::size_t> group_index_by_file;
   for (const Installation& installation : plan.installations) {
     if (!installation.release) continue;
     const auto files = files_of_release(installation);
-    std::size_t own = groups.size();
+    std::size_t group_index = groups.size();
     for (const std::string& file : files)
-      if (numbers.contains(file)) own = std::min(own, numbers[file]);
-    if (own == groups.size()) groups.push_back({InputKind::helm_values});
-    Group& group = groups[own];
+      if (group_index_by_file.contains(file))
+        group_index = std::min(group_index, group_index_by_file[file]);
+    if (group_index == groups.size()) groups.push_back({InputKind::helm_values});
+    Group& group = groups[group_index];
     for (const std::string& file : files) {
-      const auto [number, is_new] = numbers.try_emplace(file, own);
+      const auto [entry, is_new] = group_index_by_file.try_emplace(file, group_index);
       if (is_new) group.files.push_back(file);
-      if (number->second == own) continue;
-      const Group other = std::exchange(groups[number->second], {});
-      for (const std::string& moved : other.files) numbers[group.files.emplace_back(moved)] = own;
+      if (entry->second == group_index) continue;
+      const Group other = std::exchange(groups[entry->second], {});
+      for (const std::string& moved : other.files)
+        group_index_by_file[group.files.emplace_back(moved)] = group_index;
       group.installations.insert(group.installations.end(), other.installations.begin(),
                                  other.installations.end());
     }
@@ -75,41 +79,46 @@ void add_groups_of_values(Plan& plan) {
     if (group.kind) plan.groups.push_back(std::move(group));
 }
 
-// `plan` has the groups of manifests.
-void add_readers(Plan& plan) {
-  std::map<std::pair<InputKind, std::string>, std::size_t> numbers;
-  for (std::size_t number = 0; number < plan.groups.size(); ++number)
-    for (const std::string& file : plan.groups[number].files)
-      numbers[{InputKind::manifests, file}] = number;
+// Adds each installation to the groups that contain its files, and creates groups for files that
+// are not manifests. `plan` must already have the groups of manifests.
+void add_installations_to_groups(Plan& plan) {
+  std::map<std::pair<InputKind, std::string>, std::size_t> group_index_by_file;
+  for (std::size_t index = 0; index < plan.groups.size(); ++index)
+    for (const std::string& file : plan.groups[index].files)
+      group_index_by_file[{InputKind::manifests, file}] = index;
   for (const Installation& installation : plan.installations) {
-    const auto own = numbers.find({InputKind::manifests, installation.place.file});
-    // One that has no files still has the objects that declare it.
-    if (!installation.release && installation.files.empty() && own != numbers.end())
-      add_once(installation, plan.groups[own->second]);
+    const auto own_group =
+        group_index_by_file.find({InputKind::manifests, installation.place.file});
+    // An installation without files belongs to the group of the manifest that declares it.
+    if (!installation.release && installation.files.empty() &&
+        own_group != group_index_by_file.end())
+      add_installation_once(installation, plan.groups[own_group->second]);
     for (const discovery::TempoFile& file : installation.files) {
       const auto kind = !file.object.empty()           ? InputKind::manifests
                         : file.kind == Content::config ? InputKind::config
                                                        : InputKind::overrides;
-      const auto [number, is_new] = numbers.try_emplace({kind, file.file}, plan.groups.size());
+      const auto [entry, is_new] =
+          group_index_by_file.try_emplace({kind, file.file}, plan.groups.size());
       if (is_new) plan.groups.push_back({kind, {file.file}});
-      add_once(installation, plan.groups[number->second]);
+      add_installation_once(installation, plan.groups[entry->second]);
     }
   }
 }
 
-// Of Compose's output, only the files that it mounts are judged.
-void add_outputs(Plan& plan) {
-  for (const auto& [name, one] : plan.rendered)
-    if (one.render.renderer != Renderer::compose)
+// Adds a group for each rendered output. Docker Compose's output gets none, because only the files
+// that it mounts are checked.
+void add_rendered_groups(Plan& plan) {
+  for (const auto& [name, output] : plan.rendered)
+    if (output.render.renderer != Renderer::compose)
       plan.groups.push_back({InputKind::manifests, {name}});
 }
 
-void describe_groups(Plan& plan) {
+void set_group_attributes(Plan& plan) {
   std::set<std::string_view> counted;
   std::set<std::string_view> rendered;
-  for (const auto& [name, one] : plan.rendered) {
+  for (const auto& [name, output] : plan.rendered) {
     rendered.insert(name);
-    rendered.insert(one.render.sources.begin(), one.render.sources.end());
+    rendered.insert(output.render.sources.begin(), output.render.sources.end());
   }
   for (Group& group : plan.groups) {
     for (const std::string& file : group.files) {
@@ -122,20 +131,21 @@ void describe_groups(Plan& plan) {
 }  // namespace
 
 std::optional<discovery::FileFacts> look_at(const NamedText& file, std::string_view path,
-                                            discovery::Chosen chosen, const WantedWords& words) {
+                                            discovery::Chosen chosen_by, const WantedWords& words) {
   const std::string decoded = has_utf16_mark(file.text) ? as_utf8(file.text).value_or("") : "";
-  const std::string_view text = without_mark(decoded.empty() ? file.text : decoded);
-  if (chosen == discovery::Chosen::by_search && !discovery::may_concern_tempo(path, text, words))
+  const std::string_view text = strip_byte_order_mark(decoded.empty() ? file.text : decoded);
+  if (chosen_by == discovery::Chosen::by_search && !discovery::may_concern_tempo(path, text, words))
     return std::nullopt;
-  return discovery::examine_file({.file = file.file, .path = path, .text = text, .chosen = chosen});
+  return discovery::examine_file(
+      {.file = file.file, .path = path, .text = text, .chosen = chosen_by});
 }
 
-CheckOptions options_for_group(const Group& group, CheckOptions given) {
-  if (!group.kind) return given;
-  given.is_search = !group.is_named;
-  given.input = *group.kind;
-  given.installations = group.installations;
-  return given;
+CheckOptions options_for_group(const Group& group, CheckOptions options) {
+  if (!group.kind) return options;
+  options.is_search = !group.is_named;
+  options.input = *group.kind;
+  options.installations = group.installations;
+  return options;
 }
 
 void Planner::add(discovery::FileFacts facts) {
@@ -154,30 +164,33 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
                    const RunRenders& run) const {
   Plan plan;
   const discovery::ReadFile decoded = [&](const std::string& file) {
-    const auto made = plan.rendered.find(file);
-    auto text = made == plan.rendered.end() ? read(file) : made->second.text;
-    if (text) text = std::string(without_mark(as_utf8(*text).value_or(*text)));
+    const auto output = plan.rendered.find(file);
+    auto text = output == plan.rendered.end() ? read(file) : output->second.text;
+    if (text) text = std::string(strip_byte_order_mark(as_utf8(*text).value_or(*text)));
     return text;
   };
-  const std::string for_helm = namespace_name_ == "default" ? "" : namespace_name_;  // Helm's own
-  auto survey = run ? survey_with_rendering(facts_, std::move(files), decoded, for_helm, run, plan)
-                    : discovery::survey(facts_, std::move(files), decoded);
+  // Helm already uses "default" if it is given no namespace.
+  const std::string helm_namespace = namespace_name_ == "default" ? "" : namespace_name_;
+  auto survey =
+      run ? survey_with_rendering(facts_, std::move(files), decoded, helm_namespace, run, plan)
+          : discovery::survey(facts_, std::move(files), decoded);
   plan.installations = std::move(survey.installations);
-  for (auto& numbers : discovery::group_files(traits_)) {
-    std::erase_if(numbers, [&](auto number) { return plan.covered.contains(manifests_[number]); });
-    if (numbers.empty()) continue;
+  for (auto& indexes : discovery::group_files(traits_)) {
+    std::erase_if(indexes, [&](auto index) { return plan.covered.contains(manifests_[index]); });
+    if (indexes.empty()) continue;
     Group& group = plan.groups.emplace_back(Group{InputKind::manifests});
-    for (const std::size_t number : numbers) {
-      if (are_named_[number]) group.is_named = true;
-      group.files.push_back(manifests_[number]);
+    for (const std::size_t index : indexes) {
+      if (are_named_[index]) group.is_named = true;
+      group.files.push_back(manifests_[index]);
     }
   }
-  add_outputs(plan);
-  add_readers(plan);
-  add_groups_of_values(plan);
-  describe_groups(plan);
-  for (const Installation& one : plan.installations)
-    if (!one.release) add_installation_to_report(one, one.gaps, namespace_name_, plan.report);
+  add_rendered_groups(plan);
+  add_installations_to_groups(plan);
+  add_values_groups(plan);
+  set_group_attributes(plan);
+  for (const Installation& installation : plan.installations)
+    if (!installation.release)
+      add_installation_to_report(installation, installation.gaps, namespace_name_, plan.report);
   plan.wanted = std::move(survey.wanted);
   plan.surroundings = std::move(survey.external_references);
   list_unread(survey.unread, plan);

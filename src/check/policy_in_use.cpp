@@ -1,4 +1,4 @@
-// Which of the policy's own rules, limits and suppressions apply to the stored objects.
+// Determines which of the user's rules, limits and suppressions apply to the stored objects.
 #include "tempo_admission/check/stored_objects.hpp"
 
 #include <string>
@@ -17,7 +17,8 @@
 
 namespace tempo_admission::check {
 
-// The operator may run several versions of Tempo, so only the first file of each kind counts.
+// Records the files that the operator generates for a resource. It may generate alternatives for
+// several Tempo versions, so only the first file of each format is recorded.
 void StoredObjects::record_operator_files(const std::string& namespace_name, std::string manifest) {
   CheckOptions options = options_;
   options.include_installation_parts = true;
@@ -42,9 +43,9 @@ void StoredObjects::record_used_suppressions(const CheckResult& result) {
 void StoredObjects::summarize_policy_use() {
   std::vector<policy::ScannedObject> scanned;
   for (const auto& [name, objects] : namespaces_)
-    for (const auto& [file, kept] : objects)
-      if (kept.kind != nullptr && is_one_of(kept.kind->kind, {"Service", "ConfigMap"}))
-        scanned.push_back({kept.manifest, kept.is_sent});
+    for (const auto& [file, tracked] : objects)
+      if (tracked.kind != nullptr && is_one_of(tracked.kind->kind, {"Service", "ConfigMap"}))
+        scanned.push_back({tracked.manifest, tracked.is_sent});
   for (const std::string& file : guarded_secrets_)
     if (const auto secret = not_judged_.find(file); secret != not_judged_.end())
       planned_files_.push_back({secret->second.namespace_name,

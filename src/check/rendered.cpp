@@ -29,13 +29,13 @@ using discovery::Rendering;
 using discovery::Survey;
 using discovery::Tool;
 
-// A chart may print a release, and so may an overlay.
+// Rendering is repeated because the output of a chart or an overlay can declare further releases.
 constexpr int max_render_rounds = 3;
 
-void move_to_render(const Render& render, Installation& one) {
-  one.place = render.place;
-  one.render = render.place.text();
-  discovery::ExposedServices& exposed = one.exposed;
+void relocate_to_render_source(const Render& render, Installation& installation) {
+  installation.place = render.place;
+  installation.render = render.place.text();
+  discovery::ExposedServices& exposed = installation.exposed;
   exposed.is_output = true;
   exposed.place.file = render.place.file;
   exposed.place.line = render.place.line;
@@ -45,20 +45,21 @@ void move_to_render(const Render& render, Installation& one) {
 class RenderedSurvey {
  public:
   RenderedSurvey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
-                 const discovery::ReadFile& read, std::string namespace_name, RenderedFiles& made)
+                 const discovery::ReadFile& read, std::string namespace_name,
+                 RenderedFiles& rendered_files)
       : facts_(facts),
         read_(read),
         namespace_name_(std::move(namespace_name)),
-        made_(made),
+        rendered_files_(rendered_files),
         survey_(discovery::survey(facts, files, read, Rendering::on, namespace_name_)),
-        written_(survey_.installations.size()),
+        original_count_(survey_.installations.size()),
         files_(std::move(files)) {
-    // The output has all that these say.
-    std::set<std::string_view> projects;
-    for (const FileFacts& one : facts)
-      if (one.is_compose) projects.insert(one.file);
+    // Drop kustomizations, Compose projects and Jsonnet, since their output already reflects them.
+    std::set<std::string_view> compose_files;
+    for (const FileFacts& file_facts : facts)
+      if (file_facts.is_compose) compose_files.insert(file_facts.file);
     std::erase_if(files_, [&](std::string_view file) {
-      return discovery::is_kustomization(file) || projects.contains(file) ||
+      return discovery::is_kustomization(file) || compose_files.contains(file) ||
              file.ends_with(".jsonnet");
     });
   }
@@ -73,11 +74,11 @@ class RenderedSurvey {
       }
       auto outputs = run_renders(renders);
       for (std::size_t i = 0; i < renders.size(); ++i) {
-        const auto added =
-            outputs[i].and_then([&](RenderOutput& output) { return add(renders[i], output); });
+        const auto added = outputs[i].and_then(
+            [&](RenderOutput& output) { return add_output(renders[i], output); });
         if (added) continue;
-        for (const std::size_t number : renders[i].installations)
-          survey_.installations[number].gaps.push_back(
+        for (const std::size_t index : renders[i].installations)
+          survey_.installations[index].gaps.push_back(
               {{}, "not rendered: " + added.error().message, GapKind::file});
       }
     }
@@ -86,28 +87,32 @@ class RenderedSurvey {
   }
 
  private:
-  // The output is searched on its own, except for the files that Compose mounts and the sources of
-  // charts.
+  // Runs discovery on one rendered output. Of the user's files, it considers mainly the ones that
+  // Compose mounts and the ones that declare chart sources.
   Survey survey_output(FileFacts output) {
     std::vector<FileFacts> facts;
-    for (const FileFacts& one : facts_) {
-      if (output.is_compose && one.content > discovery::Content::manifests)
-        facts.push_back({.file = one.file, .content = one.content});
-      else if (!one.declared.sources.empty())
-        facts.push_back({.file = one.file, .declared = {.sources = one.declared.sources}});
+    for (const FileFacts& file_facts : facts_) {
+      if (output.is_compose && file_facts.content > discovery::Content::manifests)
+        facts.push_back({.file = file_facts.file, .content = file_facts.content});
+      else if (!file_facts.declared.sources.empty())
+        facts.push_back(
+            {.file = file_facts.file, .declared = {.sources = file_facts.declared.sources}});
     }
-    const FileFacts& own = facts.emplace_back(std::move(output));
-    auto files = own.is_compose || !own.declared.releases.empty() ? files_ : decltype(files_)();
-    files.push_back(own.file);
-    auto inner =
-        discovery::survey(facts, std::move(files), read_,
-                          own.is_compose ? Rendering::off : Rendering::on, namespace_name_);
-    if (own.is_compose)
-      std::erase_if(inner.installations, [](auto& one) { return one.tool != Tool::compose; });
-    return inner;
+    const FileFacts& output_facts = facts.emplace_back(std::move(output));
+    auto files = output_facts.is_compose || !output_facts.declared.releases.empty()
+                     ? files_
+                     : decltype(files_)();
+    files.push_back(output_facts.file);
+    auto output_survey = discovery::survey(facts, std::move(files), read_,
+                                           output_facts.is_compose ? Rendering::off : Rendering::on,
+                                           namespace_name_);
+    if (output_facts.is_compose)
+      std::erase_if(output_survey.installations,
+                    [](auto& installation) { return installation.tool != Tool::compose; });
+    return output_survey;
   }
 
-  Result<void> add(Render render, RenderOutput& output) {
+  Result<void> add_output(Render render, RenderOutput& output) {
     if (render.variables && !substitute_flux_variables(*render.variables, output.text))
       output.lacks_variables = true;
     const auto name = render.address + " (rendered)";
@@ -118,81 +123,90 @@ class RenderedSurvey {
     const bool is_usable =
         facts.is_compose || !facts.objects.empty() || !facts.declared.releases.empty();
     if (!is_usable) return failure("the output has no workload, ConfigMap or release");
-    RenderedText& own = made_.rendered[name] = {std::move(render), std::move(output.text)};
-    Survey inner = survey_output(std::move(facts));
-    // The values of an environment may leave Tempo out of a chart of the user's own.
-    if (inner.installations.empty() &&
-        (own.render.covered.empty() || discovery::says_tempo(own.text)))
+    RenderedText& rendered =
+        rendered_files_.rendered[name] = {std::move(render), std::move(output.text)};
+    Survey output_survey = survey_output(std::move(facts));
+    // Output without Tempo is acceptable for the user's own chart, whose values may disable Tempo.
+    if (output_survey.installations.empty() &&
+        (rendered.render.covered.empty() || discovery::says_tempo(rendered.text)))
       return failure("the output has no container that is known to run Tempo");
-    if (output.lacks_variables) keep_variable_gaps(own.render);
-    adopt(std::move(inner), own.render);
+    if (output.lacks_variables) keep_variable_gaps(rendered.render);
+    merge_output_survey(std::move(output_survey), rendered.render);
     return {};
   }
 
   void keep_variable_gaps(Render& render) const {
-    for (const std::size_t number : render.installations)
-      for (const Gap& gap : survey_.installations[number].gaps)
+    for (const std::size_t index : render.installations)
+      for (const Gap& gap : survey_.installations[index].gaps)
         if (gap.kind == GapKind::variable) render.gaps.push_back(gap);
   }
 
-  // What the output has is listed where the user has declared it.
-  void adopt(Survey inner, Render& render) {
+  // Adds the installations and nested renders from a rendered output to the survey. They get the
+  // location at which the user declared the render.
+  void merge_output_survey(Survey output_survey, Render& render) {
     const Installation declared = survey_.installations[render.installations.front()];
     replaced_.insert(render.installations.begin(), render.installations.end());
-    for (const std::size_t number : render.installations)
-      survey_.installations[number].render = render.place.text();
-    // A flag in the output may give a ring its label, and a Prometheus there may be written to.
-    // Clients are judged where they are written.
-    for (const discovery::AddressReference& reference : inner.external_references.mentions)
+    for (const std::size_t index : render.installations)
+      survey_.installations[index].render = render.place.text();
+    // Keep the references that other checks need, such as a flag that labels a ring or a Prometheus
+    // that Tempo may write to. Client addresses are checked in the user's own files.
+    for (const discovery::AddressReference& reference : output_survey.external_references.mentions)
       if (reference.use >= discovery::AddressUse::ring_flag)
         survey_.external_references.mentions.push_back(reference);
-    made_.covered.insert(render.covered.begin(), render.covered.end());
-    for (Render& next : inner.renders) {
-      for (std::size_t& number : next.installations) number += survey_.installations.size();
+    rendered_files_.covered.insert(render.covered.begin(), render.covered.end());
+    for (Render& next : output_survey.renders) {
+      for (std::size_t& index : next.installations) index += survey_.installations.size();
       next.place = render.place;
       next.has_secrets |= render.has_secrets;
       next.gaps.insert(next.gaps.end(), render.gaps.begin(), render.gaps.end());
-      std::erase_if(next.sources, [this](auto& file) { return made_.rendered.contains(file); });
+      std::erase_if(next.sources,
+                    [this](auto& file) { return rendered_files_.rendered.contains(file); });
       next.sources.insert(next.sources.end(), render.sources.begin(), render.sources.end());
       survey_.renders.push_back(std::move(next));
     }
-    for (Installation& one : inner.installations) {
-      move_to_render(render, one);
-      one.tool = declared.tool;
-      // The output of one release does not show the others.
-      if (declared.provisioning.is_used()) one.provisioning = declared.provisioning;
-      if (one.tempo_version.empty()) one.tempo_version = declared.tempo_version;
-      one.gaps.insert(one.gaps.end(), render.gaps.begin(), render.gaps.end());
-      for (const discovery::TempoFile& file : one.files)
-        if (file.object.empty()) made_.covered.insert(render.sources.emplace_back(file.file));
-      survey_.installations.push_back(std::move(one));
+    for (Installation& installation : output_survey.installations) {
+      relocate_to_render_source(render, installation);
+      installation.tool = declared.tool;
+      // Provisioning involves several releases, but the output shows only one of them.
+      if (declared.provisioning.is_used()) installation.provisioning = declared.provisioning;
+      if (installation.tempo_version.empty()) installation.tempo_version = declared.tempo_version;
+      installation.gaps.insert(installation.gaps.end(), render.gaps.begin(), render.gaps.end());
+      for (const discovery::TempoFile& file : installation.files)
+        if (file.object.empty())
+          rendered_files_.covered.insert(render.sources.emplace_back(file.file));
+      survey_.installations.push_back(std::move(installation));
     }
   }
 
-  // A file of a build that was not rendered is still judged as it is written. A release stays for
-  // the findings about its values, which no output can show.
+  // Removes the installations that rendered output has replaced. A Helm release is kept, because
+  // findings about its values cannot be derived from the output. The files of a build that was not
+  // rendered are still checked directly.
   void remove_replaced() {
-    const auto is_covered = [this](auto& one) { return made_.covered.contains(one.place.file); };
+    const auto is_covered = [this](auto& installation) {
+      return rendered_files_.covered.contains(installation.place.file);
+    };
     std::erase_if(survey_.unread, is_covered);
-    std::size_t number = 0;
-    for (Installation& one : std::exchange(survey_.installations, {})) {
-      const bool is_part = number < written_ && !one.recipe && !one.build && is_covered(one);
-      one.is_rendered = replaced_.contains(number++);
-      if (one.is_rendered) one.build.reset();
-      if (one.is_rendered ? one.release.has_value() : !is_part)
-        survey_.installations.push_back(std::move(one));
+    std::size_t index = 0;
+    for (Installation& installation : std::exchange(survey_.installations, {})) {
+      const bool is_part_of_output = index < original_count_ && !installation.recipe &&
+                                     !installation.build && is_covered(installation);
+      installation.is_rendered = replaced_.contains(index++);
+      if (installation.is_rendered) installation.build.reset();
+      if (installation.is_rendered ? installation.release.has_value() : !is_part_of_output)
+        survey_.installations.push_back(std::move(installation));
     }
-    for (const Installation& one : survey_.installations)
-      if (one.build)
-        for (const std::string& file : one.build->files) made_.covered.erase(file);
+    for (const Installation& installation : survey_.installations)
+      if (installation.build)
+        for (const std::string& file : installation.build->files)
+          rendered_files_.covered.erase(file);
   }
 
   std::span<const FileFacts> facts_;
   const discovery::ReadFile& read_;
   std::string namespace_name_;
-  RenderedFiles& made_;
+  RenderedFiles& rendered_files_;
   Survey survey_;
-  std::size_t written_;  // the number of installations that are not from an output
+  std::size_t original_count_;  // the number of installations found before rendering
   std::vector<std::string_view> files_;
   std::set<std::size_t> replaced_;
   std::map<std::string, int> addresses_;
@@ -202,8 +216,8 @@ class RenderedSurvey {
 
 Survey survey_with_rendering(std::span<const FileFacts> facts, std::vector<std::string_view> files,
                              const discovery::ReadFile& read, const std::string& namespace_name,
-                             const RunRenders& run, RenderedFiles& made) {
-  return RenderedSurvey(facts, std::move(files), read, namespace_name, made).run(run);
+                             const RunRenders& run, RenderedFiles& rendered_files) {
+  return RenderedSurvey(facts, std::move(files), read, namespace_name, rendered_files).run(run);
 }
 
 }  // namespace tempo_admission::check

@@ -37,19 +37,20 @@ namespace {
 
 using policy::TextFormat;
 
-bool has(const ResolvedInstallation& one, TextFormat format) {
-  return std::ranges::any_of(one.setup.texts, [format](const policy::Text& text) {
+bool has_whole_file(const ResolvedInstallation& resolved, TextFormat format) {
+  return std::ranges::any_of(resolved.setup.texts, [format](const policy::Text& text) {
     return text.format == format && text.is_whole;
   });
 }
 
-// A chart of somebody else's, or a declaration, has neither texts nor containers.
-bool is_of_tempo(const ResolvedInstallation& part) {
-  if (!part.setup.texts.empty()) return !has(part, TextFormat::declared_tenants);
-  const discovery::Installation& one = part.installation;
-  if (one.chart.name == helm::tenants_chart) return false;
-  return !one.readers.empty() || !part.setup.gaps.empty() ||
-         one.tool == discovery::Tool::tempo_operator;
+// Returns true if the part belongs to a Tempo installation, and not to a tenant declaration or an
+// unrelated chart.
+bool is_tempo_part(const ResolvedInstallation& part) {
+  if (!part.setup.texts.empty()) return !has_whole_file(part, TextFormat::declared_tenants);
+  const discovery::Installation& installation = part.installation;
+  if (installation.chart.name == helm::tenants_chart) return false;
+  return !installation.readers.empty() || !part.setup.gaps.empty() ||
+         installation.tool == discovery::Tool::tempo_operator;
 }
 
 bool are_in_different_namespaces(const discovery::Installation& first,
@@ -58,20 +59,21 @@ bool are_in_different_namespaces(const discovery::Installation& first,
          first.place.namespace_name != second.place.namespace_name;
 }
 
-void add_new(auto& all, const auto& more) {
-  for (const auto& one : more)
-    if (std::ranges::find(all, one) == all.end()) all.push_back(one);
+void append_unique(auto& target, const auto& additions) {
+  for (const auto& element : additions)
+    if (std::ranges::find(target, element) == target.end()) target.push_back(element);
 }
 
-// Variables are expanded if any component does it.
-void merge_flag(std::optional<bool>& joint, std::optional<bool> more) {
-  if (more) joint = joint.value_or(false) || *more;
+// Merges two optional flags with a logical OR. For example, variables are expanded if any component
+// expands them.
+void merge_flag(std::optional<bool>& merged, std::optional<bool> other) {
+  if (other) merged = merged.value_or(false) || *other;
 }
 
 void merge_part(ResolvedInstallation part, ResolvedInstallation& whole) {
   policy::Setup& setup = whole.setup;
-  add_new(setup.gaps, part.setup.gaps);
-  add_new(setup.containers, part.setup.containers);
+  append_unique(setup.gaps, part.setup.gaps);
+  append_unique(setup.containers, part.setup.containers);
   merge_flag(setup.expand_env, part.setup.expand_env);
   merge_flag(setup.likely_expand_env, part.setup.likely_expand_env);
   if (!part.setup.bundled_store.empty()) setup.bundled_store = part.setup.bundled_store;
@@ -82,39 +84,40 @@ void merge_part(ResolvedInstallation part, ResolvedInstallation& whole) {
       whole.add(std::move(part.setup.texts[i]), std::move(part.sources[i]));
 }
 
-std::size_t number_of(const ResolvedInstallation& one, TextFormat format) {
-  return one.setup.index_of_text(*one.setup.text(format));
+std::size_t index_of_file(const ResolvedInstallation& resolved, TextFormat format) {
+  return resolved.setup.index_of_text(*resolved.setup.text(format));
 }
 
-void remove_tenants(ResolvedInstallation& one) {
-  while (has(one, TextFormat::overrides)) {
-    const auto at = static_cast<std::ptrdiff_t>(number_of(one, TextFormat::overrides));
-    one.setup.texts.erase(one.setup.texts.begin() + at);
-    one.sources.erase(one.sources.begin() + at);
+void remove_overrides_files(ResolvedInstallation& resolved) {
+  while (has_whole_file(resolved, TextFormat::overrides)) {
+    const auto index = static_cast<std::ptrdiff_t>(index_of_file(resolved, TextFormat::overrides));
+    resolved.setup.texts.erase(resolved.setup.texts.begin() + index);
+    resolved.sources.erase(resolved.sources.begin() + index);
   }
 }
 
-void add_no_tenants(ResolvedInstallation& one) {
-  one.add({.format = TextFormat::overrides, .bytes = "overrides: {}", .origin = {}}, {});
+void add_empty_overrides_file(ResolvedInstallation& resolved) {
+  resolved.add({.format = TextFormat::overrides, .bytes = "overrides: {}", .origin = {}}, {});
 }
 
-// As overrides_file_path(), for the newest tempo.yaml.
-std::optional<std::string> newest_path_of_tenants(const ResolvedInstallation& one, bool expands_env,
-                                                  std::span<const TempoContainer> containers) {
-  const auto& texts = one.setup.texts;
+// Calls overrides_file_path() for the tempo.yaml of the newest possible chart version.
+std::optional<std::string> newest_overrides_file_path(const ResolvedInstallation& resolved,
+                                                      bool expands_env,
+                                                      std::span<const TempoContainer> containers) {
+  const auto& texts = resolved.setup.texts;
   const auto config = std::find_if(texts.rbegin(), texts.rend(), [](const policy::Text& text) {
     return text.format == TextFormat::config && text.is_whole;
   });
   return overrides_file_path(config->bytes, expands_env, containers);
 }
 
-bool has_tenants_at(const std::string& path, const ResolvedInstallation& one) {
-  if (!has(one, TextFormat::overrides)) return false;
-  const std::string& key = one.sources[number_of(one, TextFormat::overrides)].key;
+bool has_overrides_file_at(const std::string& path, const ResolvedInstallation& resolved) {
+  if (!has_whole_file(resolved, TextFormat::overrides)) return false;
+  const std::string& key = resolved.sources[index_of_file(resolved, TextFormat::overrides)].key;
   return !key.empty() && ('/' + path).ends_with('/' + key.substr(key.rfind('/') + 1));
 }
 
-// Their overrides file decides how long traces stay.
+// Returns the containers that run compaction. Their overrides file determines the retention.
 std::vector<TempoContainer> compacting_containers(const policy::Setup& setup) {
   std::vector<TempoContainer> containers = setup.containers;
   std::erase_if(containers, [](const TempoContainer& container) {
@@ -124,18 +127,22 @@ std::vector<TempoContainer> compacting_containers(const policy::Setup& setup) {
   return containers;
 }
 
-// A ConfigMap or a chart may hold tenants that its tempo.yaml does not name.
-void keep_named_tenants(ResolvedInstallation& one, bool expands_env) {
-  const auto path = newest_path_of_tenants(one, expands_env, compacting_containers(one.setup));
-  if (path != newest_path_of_tenants(one, expands_env, one.setup.containers))
-    one.setup.gaps.push_back(
-        {.place = one.installation.place,
+// Keeps the overrides file only if tempo.yaml refers to it, since a ConfigMap or a chart may
+// contain one that Tempo never reads.
+void drop_unreferenced_overrides(ResolvedInstallation& resolved, bool expands_env) {
+  const auto path =
+      newest_overrides_file_path(resolved, expands_env, compacting_containers(resolved.setup));
+  if (path != newest_overrides_file_path(resolved, expands_env, resolved.setup.containers))
+    resolved.setup.gaps.push_back(
+        {.place = resolved.installation.place,
          .reason = "a flag gives one component another overrides file, which is not known",
          .kind = GapKind::file});
-  if (!path) return remove_tenants(one);
-  const bool is_of_chart = one.installation.release && is_one_of(*path, chart_overrides_paths);
-  if (!is_of_chart && !has_tenants_at(*path, one)) remove_tenants(one);
-  if (!has(one, TextFormat::overrides) && (is_of_chart || path->empty())) add_no_tenants(one);
+  if (!path) return remove_overrides_files(resolved);
+  const bool is_chart_path =
+      resolved.installation.release && is_one_of(*path, chart_overrides_paths);
+  if (!is_chart_path && !has_overrides_file_at(*path, resolved)) remove_overrides_files(resolved);
+  if (!has_whole_file(resolved, TextFormat::overrides) && (is_chart_path || path->empty()))
+    add_empty_overrides_file(resolved);
 }
 
 bool may_mount(const ResolvedInstallation& tempo, const ResolvedInstallation& limits) {
@@ -143,73 +150,76 @@ bool may_mount(const ResolvedInstallation& tempo, const ResolvedInstallation& li
                             &discovery::MountedLimits::release) > 0;
 }
 
-// Where containers mount the limits of a release, the search has left a gap for their file. Returns
-// the one of `without_config` whose tenants it has taken, or null.
-const ResolvedInstallation* take_mounted_limits(
-    ResolvedInstallation& one, const std::vector<const ResolvedInstallation*>& without_config) {
-  auto& gaps = one.setup.gaps;
+// Fills the gap for a mounted overrides file with the limits of the matching release in
+// `without_config`. Returns that release, or null unless exactly one release matches.
+const ResolvedInstallation* attach_mounted_limits(
+    ResolvedInstallation& resolved,
+    const std::vector<const ResolvedInstallation*>& without_config) {
+  auto& gaps = resolved.setup.gaps;
   const auto gap = std::ranges::find_if(
-      gaps, [](const Gap& each) { return each.source.ends_with("/overrides.yaml"); });
+      gaps, [](const Gap& candidate) { return candidate.source.ends_with("/overrides.yaml"); });
   if (gap == gaps.end()) return nullptr;
-  std::vector<const ResolvedInstallation*> meant;
+  std::vector<const ResolvedInstallation*> matches;
   std::ranges::copy_if(
-      without_config, std::back_inserter(meant), [&](const ResolvedInstallation* other) {
+      without_config, std::back_inserter(matches), [&](const ResolvedInstallation* other) {
         return gap->source == "ConfigMap/" + other->config_map() + "/overrides.yaml" &&
-               may_mount(one, *other);
+               may_mount(resolved, *other);
       });
-  if (meant.size() != 1) return nullptr;
+  if (matches.size() != 1) return nullptr;
   gaps.erase(gap);
-  one.add(meant.front()->setup.texts.front(), meant.front()->sources.front());
-  add_new(gaps, meant.front()->setup.gaps);
-  return meant.front();
+  resolved.add(matches.front()->setup.texts.front(), matches.front()->sources.front());
+  append_unique(gaps, matches.front()->setup.gaps);
+  return matches.front();
 }
 
-bool has_paired_tenants(const ResolvedInstallation& one) {
-  return std::ranges::count(one.installation.files, discovery::Content::overrides,
+bool has_discovered_overrides(const ResolvedInstallation& resolved) {
+  return std::ranges::count(resolved.installation.files, discovery::Content::overrides,
                             &discovery::TempoFile::kind) > 0;
 }
 
-// Its containers are all known, and none of them mounts such a file.
-bool reads_no_tenants(const ResolvedInstallation& one) {
-  return one.setup.gaps.empty() && !has(one, TextFormat::overrides) && !has_paired_tenants(one);
+// Returns true if the installation is fully known and has no overrides file.
+bool reads_no_overrides_file(const ResolvedInstallation& resolved) {
+  return resolved.setup.gaps.empty() && !has_whole_file(resolved, TextFormat::overrides) &&
+         !has_discovered_overrides(resolved);
 }
 
-// The search knows the containers, and has read a tempo.yaml that is in a Secret or in a file that
-// was not resolved.
-void add_config_of_search(ResolvedInstallation& one) {
-  const discovery::Installation& found = one.installation;
-  if (one.setup.containers.empty())
-    for (const discovery::WorkloadContainer& reader : found.readers)
-      one.setup.containers.push_back(reader.process);
-  if (found.config.empty() || one.setup.text(TextFormat::config) != nullptr) return;
-  one.add({.bytes = found.config, .is_secret = found.is_config_secret}, {});
-  if (one.setup.image_tag.empty()) one.setup.image_tag = found.tempo_version;
+// Fills in the containers and the tempo.yaml from discovery if they are still missing. Discovery
+// also reads a tempo.yaml that is in a Secret or in a file that was not resolved.
+void add_discovered_config(ResolvedInstallation& resolved) {
+  const discovery::Installation& installation = resolved.installation;
+  if (resolved.setup.containers.empty())
+    for (const discovery::WorkloadContainer& reader : installation.readers)
+      resolved.setup.containers.push_back(reader.process);
+  if (installation.config.empty() || resolved.setup.text(TextFormat::config) != nullptr) return;
+  resolved.add({.bytes = installation.config, .is_secret = installation.is_config_secret}, {});
+  if (resolved.setup.image_tag.empty()) resolved.setup.image_tag = installation.tempo_version;
 }
 
-// An overrides file that a tempo.yaml has taken is no installation of its own.
-std::vector<ResolvedInstallation> with_their_tenants(
+// Gives each installation that has a tempo.yaml its overrides file, and returns the installations.
+// Limits that were attached to another installation are not returned separately.
+std::vector<ResolvedInstallation> attach_overrides_files(
     const policy::Policy& policy, const policy::Terms& terms,
     std::map<std::string, ResolvedInstallation> by_place) {
   std::vector<const ResolvedInstallation*> without_config;
-  for (auto& [place, one] : by_place) {
-    add_config_of_search(one);
-    if (!has(one, TextFormat::config)) without_config.push_back(&one);
+  for (auto& [place, resolved] : by_place) {
+    add_discovered_config(resolved);
+    if (!has_whole_file(resolved, TextFormat::config)) without_config.push_back(&resolved);
   }
-  std::set<const ResolvedInstallation*> taken;
-  for (auto& [place, one] : by_place) {
-    if (!has(one, TextFormat::config)) continue;
-    const bool expands = policy::expands_env(policy, one.setup, terms).value_or(false);
-    if (one.installation.readers.empty() && !has_paired_tenants(one))
-      keep_named_tenants(one, expands);
-    else if (const ResolvedInstallation* limits = take_mounted_limits(one, without_config))
-      taken.insert(limits);
-    else if (reads_no_tenants(one))
-      add_no_tenants(one);
+  std::set<const ResolvedInstallation*> attached;
+  for (auto& [place, resolved] : by_place) {
+    if (!has_whole_file(resolved, TextFormat::config)) continue;
+    const bool expands = policy::expands_env(policy, resolved.setup, terms).value_or(false);
+    if (resolved.installation.readers.empty() && !has_discovered_overrides(resolved))
+      drop_unreferenced_overrides(resolved, expands);
+    else if (const ResolvedInstallation* limits = attach_mounted_limits(resolved, without_config))
+      attached.insert(limits);
+    else if (reads_no_overrides_file(resolved))
+      add_empty_overrides_file(resolved);
   }
-  std::vector<ResolvedInstallation> all;
-  for (auto& [place, one] : by_place)
-    if (!taken.contains(&one)) all.push_back(std::move(one));
-  return all;
+  std::vector<ResolvedInstallation> installations;
+  for (auto& [place, resolved] : by_place)
+    if (!attached.contains(&resolved)) installations.push_back(std::move(resolved));
+  return installations;
 }
 
 }  // namespace
@@ -232,20 +242,20 @@ tempo::DeclaredObjects declared_objects(const ResolvedInstallation* declaration)
 }
 
 std::map<std::string, tempo::DeclaredObjects::Tenant> declared_tenants(
-    const ResolvedInstallation& one, const ResolvedInstallations& all) {
+    const ResolvedInstallation& resolved, const ResolvedInstallations& installations) {
   std::map<std::string, tempo::DeclaredObjects::Tenant> tenants;
-  for (const Place& place : one.installation.provisioning.declarations)
-    for (const ResolvedInstallation& declaration : all.declarations)
+  for (const Place& place : resolved.installation.provisioning.declarations)
+    for (const ResolvedInstallation& declaration : installations.declarations)
       if (declaration.installation.place.text() == place.text())
         tenants.merge(declared_objects(&declaration).tenants);
   return tenants;
 }
 
 Place TextSource::place_of(const policy::Text& text, Position position) const {
-  const Position at = text.position_in_users_file(position);
-  if (!at.known() || files.empty()) return {{}, 0};
-  const auto& [lines_before, file] = *std::prev(files.lower_bound(at.line));
-  return {file, at.line - lines_before};
+  const Position user_position = text.position_in_users_file(position);
+  if (!user_position.known() || files.empty()) return {{}, 0};
+  const auto& [lines_before, file] = *std::prev(files.lower_bound(user_position.line));
+  return {file, user_position.line - lines_before};
 }
 
 void ResolvedInstallation::add(policy::Text text, TextSource source) {
@@ -270,37 +280,42 @@ std::string_view ResolvedInstallation::writer() const {
 }
 
 policy::Setup setup_with_version(const policy::Policy& policy, const policy::Terms& terms,
-                                 const ResolvedInstallation& one) {
-  policy::Setup setup = one.setup;
-  const kube::PlannedObject object = one.holder_object(TextFormat::config);
+                                 const ResolvedInstallation& resolved) {
+  policy::Setup setup = resolved.setup;
+  const kube::PlannedObject object = resolved.holder_object(TextFormat::config);
   setup.version =
-      policy::choose_config_versions(policy, setup, terms, object, one.namespace_name()).front();
+      policy::choose_config_versions(policy, setup, terms, object, resolved.namespace_name())
+          .front();
   return setup;
 }
 
 ResolvedInstallations join_parts(const policy::Policy& policy, const policy::Terms& terms,
                                  std::vector<ResolvedInstallation> parts) {
-  ResolvedInstallations all;
+  ResolvedInstallations installations;
   std::map<std::string, ResolvedInstallation> by_place;
   for (ResolvedInstallation& part : parts) {
-    if (has(part, TextFormat::declared_tenants)) all.declarations.push_back(part);
-    if (!is_of_tempo(part)) continue;
-    const discovery::Installation& one = part.installation;
-    std::string place = one.place.text() + (one.readers.empty() ? part.config_map() : one.name);
+    if (has_whole_file(part, TextFormat::declared_tenants))
+      installations.declarations.push_back(part);
+    if (!is_tempo_part(part)) continue;
+    const discovery::Installation& installation = part.installation;
+    std::string place = installation.place.text() +
+                        (installation.readers.empty() ? part.config_map() : installation.name);
     auto whole = by_place.find(place);
     // Overlays may put one ConfigMap, which nothing mounts, into several namespaces.
-    if (whole != by_place.end() && are_in_different_namespaces(whole->second.installation, one)) {
-      place += ' ' + one.place.namespace_name;
+    if (whole != by_place.end() &&
+        are_in_different_namespaces(whole->second.installation, installation)) {
+      place += ' ' + installation.place.namespace_name;
       whole = by_place.find(place);
     }
-    if (whole == by_place.end()) whole = by_place.emplace(place, ResolvedInstallation{one}).first;
+    if (whole == by_place.end())
+      whole = by_place.emplace(place, ResolvedInstallation{installation}).first;
     merge_part(std::move(part), whole->second);
   }
-  // Declared tenants are worth a table even where their Tempo is elsewhere.
+  // Declared tenants should appear in the table of tenants even if their Tempo is not in the input.
   if (by_place.empty() && !parts.empty())
     by_place.emplace("", ResolvedInstallation{parts[0].installation});
-  all.tempos = with_their_tenants(policy, terms, std::move(by_place));
-  return all;
+  installations.tempos = attach_overrides_files(policy, terms, std::move(by_place));
+  return installations;
 }
 
 }  // namespace tempo_admission::check

@@ -28,8 +28,8 @@ bool keeps_tempo_from_starting(const Diagnostic& problem) {
          problem.tempo_fatal == Fatal::start || problem.code == code::scan_missing_file.code;
 }
 
-bool prevents_restart(const ReportedFinding& found) {
-  const Diagnostic& problem = found.finding.what;
+bool prevents_restart(const ReportedFinding& reported) {
+  const Diagnostic& problem = reported.finding.what;
   return problem.severity == Severity::error && keeps_tempo_from_starting(problem);
 }
 
@@ -45,14 +45,14 @@ bool is_outage_of_new_pods(const Diagnostic& problem) {
          (problem.impact == Impact::outage && is_warning_of_failed_start(problem.detail));
 }
 
-bool fails_new_pods(const ReportedFinding& found) {
-  return prevents_restart(found) || is_failing_probe(found.finding.what);
+bool fails_new_pods(const ReportedFinding& reported) {
+  return prevents_restart(reported) || is_failing_probe(reported.finding.what);
 }
 
 bool has_tempo_verdict(const CheckResult& result) {
   return result.is_upgraded || result.tempo_accepts == true ||
-         std::ranges::any_of(result.findings, [](const ReportedFinding& found) {
-           return found.finding.what.stops_tempo();
+         std::ranges::any_of(result.findings, [](const ReportedFinding& reported) {
+           return reported.finding.what.stops_tempo();
          });
 }
 
@@ -61,7 +61,8 @@ Summary& Summary::operator+=(const CheckReport& report) {
   files += report.files;
   objects += report.objects;
   not_judged += report.not_judged.size();
-  if (report.skipped.all() > 0) skipped = report.skipped;  // one part has them all
+  // A report may be produced in parts, and a single part counts all skipped files.
+  if (report.skipped.all() > 0) skipped = report.skipped;
   if (report.old) old = report.old;
   return *this;
 }

@@ -1,6 +1,6 @@
-// The targets that Prometheus has for one group of pods. Sources: the jobs kubernetes-pods and
-// kubernetes-service-endpoints of the chart prometheus, and the CRDs of its operator. Knows nothing
-// of Tempo or of findings.
+// Computes the Prometheus scrape targets of a group of pods. It follows the jobs kubernetes-pods
+// and kubernetes-service-endpoints of the prometheus chart, and the CRDs of prometheus-operator.
+// Nothing here is specific to Tempo.
 #pragma once
 
 #include <cstdint>
@@ -16,19 +16,20 @@
 
 namespace tempo_admission::check {
 
-// A workload, a Service or a monitor.
+// A workload, a Service, a ServiceMonitor or a PodMonitor.
 struct ScrapeObject {
   kube::Object object;
   std::string kind;
-  std::map<std::string, std::string> added = {};  // the annotations that the webhook gives it
+  std::map<std::string, std::string> added = {};  // the annotations that the webhook adds
 
   [[nodiscard]] bool is_workload() const { return kind != "Service" && !kind.ends_with("Monitor"); }
-  // The template of a workload's pods; absent for other kinds.
+  // Returns a workload's pod template. For other kinds, the returned object is absent.
   [[nodiscard]] kube::Object pod() const { return kube::Object(object.json()["spec"]["template"]); }
 };
 
 struct ScrapeTarget {
-  // Of two ways to the same pods, the later one is easier to do without.
+  // How the target is discovered. If two mechanisms reach the same pods, the one that is listed
+  // later is easier to remove.
   enum class Mechanism : std::uint8_t {
     service_monitor,
     pod_monitor,
@@ -38,8 +39,8 @@ struct ScrapeTarget {
   };
 
   Mechanism mechanism = Mechanism::service_monitor;
-  const ScrapeObject* source = nullptr;   // that asks for it
-  const ScrapeObject* service = nullptr;  // through which it is found; may be null
+  const ScrapeObject* source = nullptr;   // the object that configures the scrape
+  const ScrapeObject* service = nullptr;  // the Service that leads to the pods, or null
   std::int64_t port = 0;
   bool has_tls = false;
   std::string path;
@@ -52,27 +53,28 @@ struct ScrapeTarget {
   }
 };
 
-// nullopt stands for every namespace.
+// A namespace, or nullopt for all namespaces.
 using NamespaceOrAll = std::optional<std::string_view>;
 
 // The namespaces in which a monitor or a Service selects objects.
-[[nodiscard]] std::vector<NamespaceOrAll> selected_namespaces(const kube::Object& selecting);
+[[nodiscard]] std::vector<NamespaceOrAll> selected_namespaces(const kube::Object& selecting_object);
 
-// Whether a monitor's selectors take an object of this namespace with these labels.
+// Returns true if the monitor selects an object with this namespace and these labels.
 [[nodiscard]] bool monitor_selects(const kube::Object& monitor, std::string_view namespace_name,
                                    const kube::StringMap& labels);
-// Whether an item of a ServiceMonitor's `endpoints` is for this port, which leads to the
-// container's port with this number and name.
+// Returns true if an item of a ServiceMonitor's `endpoints` selects the Service port `port`.
+// `pod_port` and `pod_port_name` identify the container port that `port` forwards to.
 [[nodiscard]] bool is_endpoint_for(kube::JsonValue endpoint, const kube::ServicePort& port,
                                    std::int64_t pod_port, std::string_view pod_port_name);
 
 [[nodiscard]] bool selects_pods(const ScrapeObject& service, const ScrapeObject& workload);
 
-// `workload` is null if the Service's pods are not known.
+// Returns the targets that are discovered through the Service, by its annotations or by a
+// ServiceMonitor. `workload` is null if the Service's pods are unknown.
 [[nodiscard]] std::vector<ScrapeTarget> scrape_targets_via_service(
     const ScrapeObject& service, const ScrapeObject* workload,
     std::span<const ScrapeObject* const> monitors);
-// Those that need no Service.
+// Returns the targets that are discovered without a Service, by pod annotations or by a PodMonitor.
 [[nodiscard]] std::vector<ScrapeTarget> direct_scrape_targets(
     const ScrapeObject& workload, std::span<const ScrapeObject* const> monitors);
 

@@ -15,52 +15,54 @@
 namespace tempo_admission::check {
 namespace {
 
-// The labels that each selected object must have, with their possible values. Without any, it is
-// the empty label, under which every object is looked up.
-std::vector<kube::SelectorRequirement> labels_needed_by(const kube::Object& selecting) {
-  const auto selector = selecting.json()["spec"]["selector"];
-  std::vector<kube::SelectorRequirement> needed;
-  if (selecting.json()["kind"].string() == "Service") {
+// Returns the labels that every selected object must have, with their allowed values. If there are
+// none, returns one empty label, which candidates() looks up for every object.
+std::vector<kube::SelectorRequirement> required_labels(const kube::Object& selecting_object) {
+  const auto selector = selecting_object.json()["spec"]["selector"];
+  std::vector<kube::SelectorRequirement> required;
+  if (selecting_object.json()["kind"].string() == "Service") {
     for (const auto& [key, value] : selector)
-      needed.push_back(
+      required.push_back(
           {std::string(key), kube::SelectorOperator::in, {std::string(value.string_or_empty())}});
   } else {
-    kube::LabelSelector read = kube::read_label_selector(selector);
-    for (kube::SelectorRequirement& one : read.requirements)
-      if (one.op == kube::SelectorOperator::in && !one.values.empty())
-        needed.push_back(std::move(one));
+    kube::LabelSelector label_selector = kube::read_label_selector(selector);
+    for (kube::SelectorRequirement& requirement : label_selector.requirements)
+      if (requirement.op == kube::SelectorOperator::in && !requirement.values.empty())
+        required.push_back(std::move(requirement));
   }
-  if (needed.empty()) needed.push_back({"", kube::SelectorOperator::in, {""}});
-  return needed;
+  if (required.empty()) required.push_back({"", kube::SelectorOperator::in, {""}});
+  return required;
 }
 
 }  // namespace
 
-// It is filed under its rarest label, because nearly all selectors share the application's name.
-void SelectorIndex::add(const kube::Object& selecting) {
-  const auto needed = labels_needed_by(selecting);
-  for (const NamespaceOrAll& space : selected_namespaces(selecting)) {
+// Indexes the object under its rarest label, because nearly all selectors share the label with the
+// application's name.
+void SelectorIndex::add(const kube::Object& selecting_object) {
+  const auto required = required_labels(selecting_object);
+  for (const NamespaceOrAll& scope : selected_namespaces(selecting_object)) {
     const auto rarest =
-        std::ranges::min_element(needed, {}, [&](const kube::SelectorRequirement& one) {
-          return numbers_[{space, one.key, one.values.front()}].size();
+        std::ranges::min_element(required, {}, [&](const kube::SelectorRequirement& requirement) {
+          return ids_by_label_[{scope, requirement.key, requirement.values.front()}].size();
         });
     for (const std::string& value : rarest->values)
-      numbers_[{space, rarest->key, value}].push_back(count_);
+      ids_by_label_[{scope, rarest->key, value}].push_back(count_);
   }
   ++count_;
 }
 
 std::set<std::size_t> SelectorIndex::candidates(std::string_view namespace_name,
                                                 const kube::StringMap& labels) const {
-  std::set<std::size_t> numbers;
+  std::set<std::size_t> ids;
   const auto look_up = [&](std::string_view key, std::string_view value) {
-    for (const NamespaceOrAll& space : {NamespaceOrAll(), NamespaceOrAll(namespace_name)})
-      if (const auto filed = numbers_.find(Key(space, key, value)); filed != numbers_.end())
-        numbers.insert(filed->second.begin(), filed->second.end());
+    for (const NamespaceOrAll& scope : {NamespaceOrAll(), NamespaceOrAll(namespace_name)})
+      if (const auto entry = ids_by_label_.find(Key(scope, key, value));
+          entry != ids_by_label_.end())
+        ids.insert(entry->second.begin(), entry->second.end());
   };
   look_up("", "");
   for (const auto& [key, value] : labels.entries()) look_up(key, value.string_or_empty());
-  return numbers;
+  return ids;
 }
 
 }  // namespace tempo_admission::check

@@ -1,4 +1,5 @@
-// Finds the Services or monitors that may select an object, without asking each of them.
+// An index that finds the Services or monitors that may select an object, without testing every
+// selector.
 #pragma once
 
 #include <cstddef>
@@ -16,19 +17,22 @@ namespace tempo_admission::check {
 
 class SelectorIndex {
  public:
-  // A Service or a monitor, whose JSON must outlive this. They are numbered from 0.
-  void add(const kube::Object& selecting);
+  // Adds a Service or a monitor, whose JSON must outlive the index. Objects get consecutive IDs,
+  // starting at 0.
+  void add(const kube::Object& selecting_object);
 
-  // The numbers of all that select an object with these labels, and perhaps of others.
+  // Returns the IDs of all objects that select this namespace and these labels. The result may
+  // contain false positives.
   [[nodiscard]] std::set<std::size_t> candidates(std::string_view namespace_name,
                                                  const kube::StringMap& labels) const;
 
  private:
-  // A namespace, or nullopt for all; then the key and the value of a label, or two empty texts.
+  // A namespace (nullopt for all), a label key and a label value. Key and value are empty for a
+  // selector that requires no particular label.
   using Key = std::tuple<std::optional<std::string_view>, std::string, std::string>;
 
   std::size_t count_ = 0;
-  std::map<Key, std::vector<std::size_t>> numbers_;
+  std::map<Key, std::vector<std::size_t>> ids_by_label_;
 };
 
 }  // namespace tempo_admission::check

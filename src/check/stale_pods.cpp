@@ -1,4 +1,4 @@
-// Finds the stored files whose settings Tempo's pods may not run with.
+// Finds the stored files whose current contents Tempo's running pods may not be using.
 #include <algorithm>
 #include <cstddef>
 #include <set>
@@ -21,9 +21,9 @@
 namespace tempo_admission::check {
 namespace {
 
-// `workload` is "NAMESPACE/KIND/NAME".
-Diagnostic not_restarted(const std::string& config_map, const std::string& workload,
-                         const ShellCommand& kubectl) {
+// Builds the scan/not-restarted diagnostic. `workload` has the form "NAMESPACE/KIND/NAME".
+Diagnostic not_restarted_diagnostic(const std::string& config_map, const std::string& workload,
+                                    const ShellCommand& kubectl) {
   const auto slash = workload.find('/');
   const ShellCommand restart = kubectl.with(
       {"-n", workload.substr(0, slash), "rollout", "restart", workload.substr(slash + 1)});
@@ -36,15 +36,17 @@ Diagnostic not_restarted(const std::string& config_map, const std::string& workl
 
 }  // namespace
 
-// A refused upgrade to Tempo 3 can leave the old compactor beside the new tempo.yaml.
-void StoredObjects::report_unread_retention(const discovery::Installation& one,
+// Reports a retention that the running Tempo 2 ignores. That can happen if an upgrade to Tempo 3
+// was refused after tempo.yaml had already been updated.
+void StoredObjects::report_unread_retention(const discovery::Installation& tempo,
                                             ObjectsByFile& objects) {
-  policy::Setup setup{.image_tag = one.tempo_version};
-  if (!one.overrides.empty()) setup.texts.push_back({policy::TextFormat::overrides, one.overrides});
-  for (const discovery::WorkloadContainer& reader : one.readers) {
-    if (auto what =
-            find_unread_retention(policy_, options_.tempo, setup, one.config, reader.process))
-      report_on_object(reader.place, *std::move(what), objects);
+  policy::Setup setup{.image_tag = tempo.tempo_version};
+  if (!tempo.overrides.empty())
+    setup.texts.push_back({policy::TextFormat::overrides, tempo.overrides});
+  for (const discovery::WorkloadContainer& reader : tempo.readers) {
+    if (auto diagnostic =
+            find_unread_retention(policy_, options_.tempo, setup, tempo.config, reader.process))
+      report_on_object(reader.place, *std::move(diagnostic), objects);
   }
 }
 
@@ -58,62 +60,66 @@ bool StoredObjects::cannot_restart(const discovery::Installation& tempo,
   for (const discovery::WorkloadContainer& reader : tempo.readers)
     own_objects.insert(display_file_name(reader.place.file));
   const auto results = std::span(stored_.report.results).subspan(first_result);
-  const auto is_obstacle = [](const ReportedFinding& reported) {
+  const auto blocks_new_pods = [](const ReportedFinding& reported) {
     return prevents_restart(reported) || is_outage_of_new_pods(reported.finding.what);
   };
   return std::ranges::any_of(results, [&](const CheckResult& result) {
-    return own_objects.contains(result.file) && std::ranges::any_of(result.findings, is_obstacle);
+    return own_objects.contains(result.file) &&
+           std::ranges::any_of(result.findings, blocks_new_pods);
   });
 }
 
-// A manager has one time for all its keys. So where the tenants share the ConfigMap, that time
-// counts only for a workload that rolls for them too.
-void StoredObjects::report_not_restarted(const discovery::Installation& one,
+// Reports workloads whose last rollout is older than their tempo.yaml. managedFields has only one
+// timestamp for all keys of a field manager. So if the overrides file is in the same ConfigMap, the
+// timestamp counts only for a workload whose checksum annotation restarts it for either file.
+void StoredObjects::report_not_restarted(const discovery::Installation& tempo,
                                          ObjectsByFile& objects) {
   using discovery::TempoFile;
-  const auto config = std::ranges::find(one.files, discovery::Content::config, &TempoFile::kind);
-  if (config == one.files.end()) return;
-  const auto& updated = objects[display_file_name(config->file)].updated;
-  if (!updated.contains(config->key)) return;
-  const bool holds_tenants = std::ranges::any_of(one.files, [&](const TempoFile& file) {
+  const auto config = std::ranges::find(tempo.files, discovery::Content::config, &TempoFile::kind);
+  if (config == tempo.files.end()) return;
+  const auto& key_update_times = objects[display_file_name(config->file)].key_update_times;
+  if (!key_update_times.contains(config->key)) return;
+  const bool holds_overrides = std::ranges::any_of(tempo.files, [&](const TempoFile& file) {
     return file.kind == discovery::Content::overrides && file.object == config->object;
   });
-  for (const discovery::WorkloadContainer& reader : one.readers) {
+  for (const discovery::WorkloadContainer& reader : tempo.readers) {
     const std::string file = display_file_name(reader.place.file);
     const TrackedObject& workload = objects[file];
-    const bool is_behind =
-        workload.last_rollout && *workload.last_rollout < updated.at(config->key);
-    if (is_behind && !reader.process.is_scaled_to_zero() &&
-        (!holds_tenants || workload.has_chart_checksum))
-      report_on_object(reader.place, not_restarted(config->object, file, options_.tempo.kubectl),
+    const bool is_outdated =
+        workload.last_rollout && *workload.last_rollout < key_update_times.at(config->key);
+    if (is_outdated && !reader.process.is_scaled_to_zero() &&
+        (!holds_overrides || workload.has_chart_checksum))
+      report_on_object(reader.place,
+                       not_restarted_diagnostic(config->object, file, options_.tempo.kubectl),
                        objects);
   }
 }
 
-// Ready pods that started with the stored file disprove a warning that new pods fail. For example,
-// another webhook may inject a sidecar that answers their probes, or a volume.
+// Marks warnings that new pods will fail as uncertain if ready pods already run with the stored
+// tempo.yaml. For example, another webhook may inject a volume, or a sidecar that answers the
+// probes.
 void StoredObjects::discount_outages_if_pods_ready(const discovery::Installation& tempo,
                                                    ObjectsByFile& objects) {
   const auto config =
       std::ranges::find(tempo.files, discovery::Content::config, &discovery::TempoFile::kind);
   if (config == tempo.files.end()) return;
   const std::string file = display_file_name(config->file);
-  const auto& updated = objects[file].updated;
+  const auto& key_update_times = objects[file].key_update_times;
   const auto runs_with_file = [&](const discovery::WorkloadContainer& reader) {
     const TrackedObject& workload = objects[display_file_name(reader.place.file)];
-    const bool is_behind =
-        updated.contains(config->key) && workload.last_rollout < updated.at(config->key);
-    return reader.process.is_scaled_to_zero() || (workload.is_rollout_complete && !is_behind);
+    const bool is_outdated = key_update_times.contains(config->key) &&
+                             workload.last_rollout < key_update_times.at(config->key);
+    return reader.process.is_scaled_to_zero() || (workload.is_rollout_complete && !is_outdated);
   };
   if (!std::ranges::all_of(tempo.readers, runs_with_file)) return;
   auto& results = stored_.report.results;
   const auto result = std::ranges::find(results.rbegin(), results.rend(), file, &CheckResult::file);
   if (result == results.rend()) return;
-  for (ReportedFinding& found : result->findings)
-    if (is_outage_of_new_pods(found.finding.what)) doubt_outage(found.finding.what);
+  for (ReportedFinding& reported : result->findings)
+    if (is_outage_of_new_pods(reported.finding.what)) doubt_outage(reported.finding.what);
 }
 
-// The limits of tempo-tenants get this finding from check_provisioning().
+// Skips the limits of the tempo-tenants chart, because check_provisioning() reports those.
 void StoredObjects::report_sub_path_overrides(const discovery::Installation& tempo,
                                               ObjectsByFile& objects) {
   const discovery::TempoFile* overrides = find_sub_path_overrides(tempo);

@@ -59,12 +59,12 @@
 namespace tempo_admission::check {
 namespace {
 
-std::string stored_file(std::string_view namespace_name, std::string_view kind,
+std::string object_path(std::string_view namespace_name, std::string_view kind,
                         std::string_view name) {
   return std::string(namespace_name) + '/' + lower_case(kind) + '/' + std::string(name);
 }
 
-kube::AdmissionRequest stored_request(const StoredKind& kind, const kube::Object& object) {
+kube::AdmissionRequest create_request_for(const StoredKind& kind, const kube::Object& object) {
   kube::AdmissionRequest request;
   request.kind = request.request_kind = {kind.group, kind.version, kind.kind};
   request.resource = kind.resource;
@@ -83,8 +83,8 @@ std::string labels_as_json(const kube::Object& object) {
   return labels.dump();
 }
 
-// Pods wait for a ConfigMap that does not exist yet, so its creation is no update.
-std::map<std::string, std::chrono::sys_seconds> updates_of_keys(const kube::Object& config_map) {
+// Returns when each key was last updated. Creation does not count, since pods wait for it.
+std::map<std::string, std::chrono::sys_seconds> key_update_times(const kube::Object& config_map) {
   const auto created = parse_rfc3339(config_map.metadata()["creationTimestamp"].string_or_empty());
   std::map<std::string, std::chrono::sys_seconds> updates;
   for (const auto& [key, value] : config_map.data().entries())
@@ -94,41 +94,41 @@ std::map<std::string, std::chrono::sys_seconds> updates_of_keys(const kube::Obje
   return updates;
 }
 
-// The engine relates texts by their directories, so those of a namespace get names in one.
-std::string text_name(std::string file) {
+// The inverse of display_file_name(): turns "tracing/service/a" into "tracing/service:a".
+std::string pseudo_name(std::string file) {
   return file.replace(file.rfind('/'), 1, ":");
 }
 
-Place place_of_stored(const std::string& file) {
-  return {text_name(file), 1, file.substr(0, file.find('/'))};
+Place object_place(const std::string& file) {
+  return {pseudo_name(file), 1, file.substr(0, file.find('/'))};
 }
 
-discovery::ExposedServices with_stored_files(discovery::ExposedServices exposed) {
+discovery::ExposedServices with_display_names(discovery::ExposedServices exposed) {
   exposed.place.file = display_file_name(exposed.place.file);
   for (discovery::ServiceEndpoint& endpoint : exposed.endpoints) endpoint.place = exposed.place;
-  for (discovery::AddressReference& own : exposed.addresses)
-    own.place.file = display_file_name(own.place.file);
+  for (discovery::AddressReference& address : exposed.addresses)
+    address.place.file = display_file_name(address.place.file);
   return exposed;
 }
 
-void add_stored_addresses(const discovery::ExternalReferences& of_namespace,
-                          discovery::ExternalReferences& all) {
-  for (const discovery::AddressReference& reference : of_namespace.mentions)
-    all.mentions.emplace_back(reference).place.file = display_file_name(reference.place.file);
+void copy_address_references(const discovery::ExternalReferences& source,
+                             discovery::ExternalReferences& target) {
+  for (const discovery::AddressReference& reference : source.mentions)
+    target.mentions.emplace_back(reference).place.file = display_file_name(reference.place.file);
 }
 
-// By its image or by a label. Annotations such as "prometheus.io/scrape" do not count.
+// Looks for Prometheus's image or label. Annotations such as "prometheus.io/scrape" do not match.
 bool may_be_prometheus(std::string_view json) {
   return json.find("prometheus\"") != json.npos || json.find("/prometheus:") != json.npos;
 }
 
-// A Prometheus and its Services are not kept or judged, but Tempo may write to them.
-void add_write_targets(const NamedText& object, discovery::ExternalReferences& all) {
+// Records a Prometheus or its Service as a possible remote-write target, without checking it.
+void add_write_targets(const NamedText& object, discovery::ExternalReferences& target) {
   const auto facts = look_at(object, {}, discovery::Chosen::by_name);
   if (!facts) return;
-  std::ranges::copy_if(facts->references, std::back_inserter(all.mentions),
-                       [](const discovery::AddressReference& one) {
-                         return one.use >= discovery::AddressUse::service;
+  std::ranges::copy_if(facts->references, std::back_inserter(target.mentions),
+                       [](const discovery::AddressReference& reference) {
+                         return reference.use >= discovery::AddressUse::service;
                        });
 }
 
@@ -138,8 +138,8 @@ bool mounts_config_map(const discovery::Container& container) {
   });
 }
 
-// A file that a container reads may be in a Secret, or in no object.
-NotJudgedObject unseen_file(const Gap& gap) {
+// Describes a file that a container reads but a scan cannot see, such as a file in a Secret.
+NotJudgedObject describe_unseen_file(const Gap& gap) {
   const std::string& namespace_name = gap.place.namespace_name;
   NotJudgedObject unseen{.file = display_file_name(gap.place.file),
                          .kind = "Container",
@@ -153,29 +153,31 @@ NotJudgedObject unseen_file(const Gap& gap) {
   const auto name = gap.source.substr(gap.source.find('/') + 1);
   unseen.kind = "Secret";
   unseen.name = name.substr(0, name.find('/'));
-  unseen.file = stored_file(namespace_name, unseen.kind, unseen.name);
+  unseen.file = object_path(namespace_name, unseen.kind, unseen.name);
   unseen.reason = "a scan does not read Secrets; give the file to `check`";
   return unseen;
 }
 
-// Nobody can open the manifest that was judged, so a place is a line of a ConfigMap's own file.
-void place_in_object(ReportedFinding& found, const std::string& file) {
-  const policy::Finding& finding = found.finding;
-  if (found.in_file) found.excerpt = {};
-  found.in_file = found.key_in_file = std::nullopt;
-  found.edits_in_file.clear();
-  for (auto& place : found.installations)
+// Makes locations refer to lines of the ConfigMap's key, since users cannot open the manifest.
+void relocate_to_object(ReportedFinding& reported, const std::string& file) {
+  const policy::Finding& finding = reported.finding;
+  if (reported.in_file) reported.excerpt = {};
+  reported.in_file = reported.key_in_file = std::nullopt;
+  reported.edits_in_file.clear();
+  for (auto& place : reported.installations)
     place = display_file_name(place.substr(0, place.rfind(':')));
-  found.file = finding.key.empty() ? file : file + '/' + finding.key;
-  if (!finding.key.empty() && finding.what.position.known()) found.in_file = finding.what.position;
+  reported.file = finding.key.empty() ? file : file + '/' + finding.key;
+  if (!finding.key.empty() && finding.what.position.known())
+    reported.in_file = finding.what.position;
 }
 
-void place_in_object(CheckResult& result) {
-  result.file = stored_file(result.namespace_name, result.kind, result.name);
+void relocate_to_object(CheckResult& result) {
+  result.file = object_path(result.namespace_name, result.kind, result.name);
   result.patch_edits.clear();
   if (const auto line = result.installation.rfind(':'); line != std::string::npos)
     result.installation.replace(0, line, display_file_name(result.installation.substr(0, line)));
-  for_each_finding(result, [&](ReportedFinding& found) { place_in_object(found, result.file); });
+  for_each_finding(result,
+                   [&](ReportedFinding& reported) { relocate_to_object(reported, result.file); });
 }
 
 }  // namespace
@@ -186,7 +188,7 @@ struct StoredObjects::IncomingObject {
   kube::AdmissionRequest request;
 
   [[nodiscard]] std::string file() const {
-    return stored_file(request.namespace_name, kind.kind, request.name);
+    return object_path(request.namespace_name, kind.kind, request.name);
   }
 
   [[nodiscard]] ObjectReference reference() const {
@@ -196,10 +198,10 @@ struct StoredObjects::IncomingObject {
                 request.object.labels().find("app.kubernetes.io/instance").value_or(""))};
   }
 
-  // In ASCII, because check_all() reads it as YAML, which has line ends that JSON does not have.
+  // Escapes non-ASCII characters, because check_all() parses YAML, which has extra line breaks.
   [[nodiscard]] std::string manifest() const {
     auto object = nlohmann::json::parse(json, nullptr, false);
-    if (!object.is_object()) return std::string(json);  // check_all() says what is wrong with it
+    if (!object.is_object()) return std::string(json);  // check_all() reports the error
     object["apiVersion"] = kind.api_version();
     object["kind"] = kind.kind;
     object.erase("status");
@@ -212,7 +214,7 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
   const auto value = reader_.read({json});
   if (!value) return tl::unexpected(value.error());
   ++stored_.report.objects;
-  const IncomingObject item{kind, json, stored_request(kind, kube::Object(*value))};
+  const IncomingObject item{kind, json, create_request_for(kind, kube::Object(*value))};
   if (kind.is_network_kind()) {
     if (namespaces_with_tokens_.contains(item.request.namespace_name))
       track(item, item.request.namespace_name);
@@ -242,7 +244,7 @@ policy::Question StoredObjects::build_question(const IncomingObject& item) const
 void StoredObjects::add_workload(const IncomingObject& item) {
   for (const std::string& name : config_maps_mounted_with_tokens(item.request.object)) {
     track(item, item.request.namespace_name);
-    mounted_objects_.insert(stored_file(item.request.namespace_name, "ConfigMap", name));
+    mounted_objects_.insert(object_path(item.request.namespace_name, "ConfigMap", name));
   }
   if (item.json.find("config.file") == item.json.npos) return;
   const auto facts = look_at({item.file(), item.manifest()}, {}, discovery::Chosen::by_search);
@@ -252,14 +254,14 @@ void StoredObjects::add_workload(const IncomingObject& item) {
       item.request.object.labels().find("app.kubernetes.io/name") != "tempo")
     return;
   const kube::Object pod(item.request.object.json()["spec"]["template"]);
-  TrackedObject& kept = track(item, item.request.namespace_name);
-  kept.pod_labels = labels_as_json(pod);
-  kept.last_rollout = kube::last_write_time_of(item.request.object, {"spec", "template"});
-  kept.is_rollout_complete = kube::is_rollout_complete(item.request.object);
-  kept.has_chart_checksum = pod.annotations().contains(policy::chart_checksum_annotation);
+  TrackedObject& tracked = track(item, item.request.namespace_name);
+  tracked.pod_labels = labels_as_json(pod);
+  tracked.last_rollout = kube::last_write_time_of(item.request.object, {"spec", "template"});
+  tracked.is_rollout_complete = kube::is_rollout_complete(item.request.object);
+  tracked.has_chart_checksum = pod.annotations().contains(policy::chart_checksum_annotation);
   if (webhook_.checks_workloads && passes_selectors(item.request) &&
       mounts_config_map(facts->declared.containers.front()))
-    kept.unguarded = check_unguarded_workload(policy_, build_question(item));
+    tracked.unguarded = check_unguarded_workload(policy_, build_question(item));
   for (const discovery::Container& container : facts->declared.containers)
     for (const discovery::Mount& mount : container.reader.mounts)
       mounted_objects_.insert(std::string(item.request.namespace_name) + '/' +
@@ -271,12 +273,12 @@ void StoredObjects::add_confirmations(const IncomingObject& item) {
   result.kind = item.kind.kind;
   result.namespace_name = item.request.namespace_name;
   result.name = item.request.name;
-  for (Diagnostic& what :
+  for (Diagnostic& diagnostic :
        policy::find_invalid_confirmations(item.request.object, options_.now.value()))
-    result.findings.push_back({{"scan", policy::Mode::audit, {}, std::move(what)}});
+    result.findings.push_back({{"scan", policy::Mode::audit, {}, std::move(diagnostic)}});
   if (result.findings.empty() || !stored_.references.emplace(item.file(), item.reference()).second)
     return;
-  place_in_object(result);
+  relocate_to_object(result);
   stored_.report.results.push_back(std::move(result));
 }
 
@@ -286,57 +288,57 @@ void StoredObjects::add_config_map(const IncomingObject& item) {
       judged_keys(policy_, build_question(item)).empty() && !is_token_gateway(item.request.object))
     return record_unjudged_config_map(item);
   const kube::Object& object = item.request.object;
-  TrackedObject& kept = track(item, item.request.namespace_name);
-  kept.updated = updates_of_keys(object);
-  kept.has_team_limits = object.labels().find("app.kubernetes.io/component") == "tenant-limits";
+  TrackedObject& tracked = track(item, item.request.namespace_name);
+  tracked.key_update_times = key_update_times(object);
+  tracked.has_team_limits = object.labels().find("app.kubernetes.io/component") == "tenant-limits";
   if (object.annotations().find(tempo::backend_annotation) == tempo::gateway_backend)
     namespaces_with_tokens_.emplace(item.request.namespace_name);
 }
 
-// Whatever its labels, a Service in front of Tempo's pods says which ports must be served.
+// Also tracks unlabelled Services that select Tempo's pods, since they show which ports are used.
 void StoredObjects::add_service(const IncomingObject& item) {
   const kube::AdmissionRequest& request = item.request;
   auto decision = policy::decide(policy_, build_question(item));
-  kube::LabelSelector pods;
+  kube::LabelSelector selector;
   for (const auto& [key, value] : request.object.json()["spec"]["selector"])
-    pods.requirements.push_back(
+    selector.requirements.push_back(
         {std::string(key), kube::SelectorOperator::in, {std::string(value.string_or_empty())}});
   const bool reaches_tempo =
-      !pods.requirements.empty() &&
-      selects_tracked_object(pods, &TrackedObject::pod_labels, request.namespace_name);
+      !selector.requirements.empty() &&
+      selects_tracked_object(selector, &TrackedObject::pod_labels, request.namespace_name);
   auto leftovers = check_leftover_annotations(policy_, build_question(item));
   if (decision.rules.empty() && !reaches_tempo && !leftovers &&
       !is_recognized(policy_, request.object))
     return;
-  TrackedObject& kept = track(item, request.namespace_name);
-  kept.leftovers = std::move(leftovers);
+  TrackedObject& tracked = track(item, request.namespace_name);
+  tracked.leftovers = std::move(leftovers);
   if (reaches_tempo && passes_selectors(request))
-    kept.unlabelled = check_unlabelled_service(policy_, build_question(item), item.json);
-  kept.json_with_managed_fields = item.json;
-  kept.service_labels = labels_as_json(request.object);
-  kept.different_values = filter_different_value_findings(decision.findings);
-  kept.missing = merge_missing_annotation_findings(std::move(decision.findings), request,
-                                                   options_.tempo.kubectl);
+    tracked.unlabelled = check_unlabelled_service(policy_, build_question(item), item.json);
+  tracked.original_json = item.json;
+  tracked.service_labels = labels_as_json(request.object);
+  tracked.different_values = filter_different_value_findings(decision.findings);
+  tracked.unannotated = merge_missing_annotation_findings(std::move(decision.findings), request,
+                                                          options_.tempo.kubectl);
 }
 
-// A monitor is judged with each namespace in which it may select Tempo's Services or pods.
+// Tracks the monitor in each namespace in which it selects Tempo's Services or pods.
 void StoredObjects::add_monitor(const IncomingObject& item) {
   const kube::JsonValue spec = item.request.object.json()["spec"];
   const kube::LabelSelector selector = kube::read_label_selector(spec["selector"]);
   const auto labels =
       item.kind.kind == "PodMonitor" ? &TrackedObject::pod_labels : &TrackedObject::service_labels;
-  const auto keep_if_selecting = [&](std::string_view name) {
+  const auto track_if_selecting = [&](std::string_view name) {
     if (selects_tracked_object(selector, labels, name)) track(item, name);
   };
-  for (const NamespaceOrAll reached : selected_namespaces(item.request.object)) {
-    if (reached)
-      keep_if_selecting(*reached);
+  for (const NamespaceOrAll selected : selected_namespaces(item.request.object)) {
+    if (selected)
+      track_if_selecting(*selected);
     else
-      for (const auto& [name, objects] : namespaces_) keep_if_selecting(name);
+      for (const auto& [name, objects] : namespaces_) track_if_selecting(name);
   }
 }
 
-// The webhook needs nothing else to judge such a resource, so it is asked as for a new one.
+// An operator resource is self-contained, so it is checked right away, as if it were created.
 void StoredObjects::add_operator_resource(const IncomingObject& item) {
   const kube::AdmissionRequest& request = item.request;
   if (stored_.references.contains(item.file())) return;
@@ -357,10 +359,10 @@ void StoredObjects::add_operator_resource(const IncomingObject& item) {
   }
   for (policy::Finding& finding : decision.findings)
     result.findings.push_back({std::move(finding)});
-  for (policy::SuppressedFinding& one : decision.suppressed)
-    result.suppressed.push_back({{std::move(one.finding)}, one.reason});
+  for (policy::SuppressedFinding& suppressed : decision.suppressed)
+    result.suppressed.push_back({{std::move(suppressed.finding)}, suppressed.reason});
   result.suppressed_count = decision.suppressed_count;
-  place_in_object(result);
+  relocate_to_object(result);
   judge_next_edit(request, result);
   if (passes_selectors(request)) record_operator_files(result.namespace_name, item.manifest());
   stored_.references[result.file] = item.reference();
@@ -385,7 +387,7 @@ bool StoredObjects::selects_tracked_object(const kube::LabelSelector& selector,
   return objects != namespaces_.end() && std::ranges::any_of(objects->second, is_selected);
 }
 
-// The object may be somebody else's and large, so it is checked alone and not kept.
+// The ConfigMap may be large and unrelated to Tempo, so it is checked alone and not tracked.
 void StoredObjects::record_unjudged_config_map(const IncomingObject& item) {
   const std::vector<policy::NotJudged> files = not_judged(policy_, build_question(item));
   if (files.empty()) return;
@@ -393,39 +395,38 @@ void StoredObjects::record_unjudged_config_map(const IncomingObject& item) {
     if (const auto text = item.request.object.data().find(file.key);
         text && !tempo::recognize(*text).is_evident)
       possibly_foreign_files_.insert(item.file() + '/' + file.key);
-  ObjectsByFile none;
-  merge_check_run(check_all(policy_, options_, {{item.file(), item.manifest()}}), none);
+  ObjectsByFile no_objects;
+  merge_check_run(check_all(policy_, options_, {{item.file(), item.manifest()}}), no_objects);
 }
 
 void StoredObjects::merge_check_run(CheckRun run, ObjectsByFile& objects) {
   std::ranges::move(run.failures, std::back_inserter(stored_.failures));
   std::ranges::move(run.parts, std::back_inserter(stored_.parts));
   for (NotJudgedObject& object : run.report.not_judged) {
-    object.file = stored_file(object.namespace_name, object.kind, object.name);
+    object.file = object_path(object.namespace_name, object.kind, object.name);
     not_judged_[object.file + '/' + object.key] = object;
   }
   for (UnselectedService& service : run.report.unselected) {
-    service.file = stored_file(service.namespace_name, "Service", service.name);
+    service.file = object_path(service.namespace_name, "Service", service.name);
     stored_.report.unselected.push_back(std::move(service));
   }
   for (CheckResult& result : run.report.results) {
-    place_in_object(result);
-    const TrackedObject& kept = objects[result.file];
-    copy_different_value_hints(kept.different_values, result);
-    if (kept.missing) {
-      std::erase_if(result.findings, [](const ReportedFinding& found) {
-        return is_about_missing_annotation(found.finding);
+    relocate_to_object(result);
+    const TrackedObject& tracked = objects[result.file];
+    copy_different_value_hints(tracked.different_values, result);
+    if (tracked.unannotated) {
+      std::erase_if(result.findings, [](const ReportedFinding& reported) {
+        return is_about_missing_annotation(reported.finding);
       });
-      result.findings.push_back({.finding = *kept.missing, .in_file = {}, .excerpt = {}});
+      result.findings.push_back({.finding = *tracked.unannotated, .in_file = {}, .excerpt = {}});
     }
     kube::JsonReader reader;
     if (const auto json =
-            reader.read({kept.json_with_managed_fields.empty() ? kept.manifest
-                                                               : kept.json_with_managed_fields});
+            reader.read({tracked.original_json.empty() ? tracked.manifest : tracked.original_json});
         json && !options_.tempo.upgraded_from)
-      judge_next_edit(stored_request(*kept.kind, kube::Object(*json)), result);
+      judge_next_edit(create_request_for(*tracked.kind, kube::Object(*json)), result);
     auto& results = stored_.report.results;
-    if (stored_.references.emplace(result.file, kept.reference).second) {
+    if (stored_.references.emplace(result.file, tracked.reference).second) {
       results.push_back(std::move(result));
       continue;
     }
@@ -436,51 +437,51 @@ void StoredObjects::merge_check_run(CheckRun run, ObjectsByFile& objects) {
   }
 }
 
-// It is an error of the workload, because there may be no ConfigMap to have it.
+// The error is attached to the workload, because the ConfigMap may not exist.
 void StoredObjects::report_missing_file(const Gap& gap, ObjectsByFile& objects) {
-  const NotJudgedObject at = unseen_file(gap);
+  const NotJudgedObject unseen = describe_unseen_file(gap);
   const auto source = gap.source.substr(0, gap.source.rfind('/'));  // "ConfigMap/NAME"
-  const bool exists = objects.contains(at.namespace_name + '/' + lower_case(source));
-  const auto why = source + (exists ? " has no key " + in_quotes(at.key) : " does not exist");
+  const bool exists = objects.contains(unseen.namespace_name + '/' + lower_case(source));
+  const auto cause = source + (exists ? " has no key " + in_quotes(unseen.key) : " does not exist");
   report_on_object(gap.place,
-                   diagnostic(code::scan_missing_file, {}, why + ": new pods need " + gap.path,
+                   diagnostic(code::scan_missing_file, {}, cause + ": new pods need " + gap.path,
                               "create the file, or correct its path"),
                    objects);
 }
 
-void StoredObjects::report_on_object(const Place& place, Diagnostic what, ObjectsByFile& objects,
+void StoredObjects::report_on_object(const Place& place, Diagnostic problem, ObjectsByFile& objects,
                                      std::vector<std::string> keys_to_remove) {
-  const NotJudgedObject at = unseen_file({place, {}});
+  const NotJudgedObject owner = describe_unseen_file({place, {}});
   auto& results = stored_.report.results;
-  if (stored_.references.emplace(at.file, objects[at.file].reference).second) {
+  if (stored_.references.emplace(owner.file, objects[owner.file].reference).second) {
     CheckResult& workload = results.emplace_back();
     std::tie(workload.file, workload.kind, workload.namespace_name, workload.name) =
-        std::tie(at.file, objects[at.file].kind->kind, at.namespace_name, at.name);
+        std::tie(owner.file, objects[owner.file].kind->kind, owner.namespace_name, owner.name);
   }
   policy::FindingCollector(policy_.model(), options_.now)
       .add({{.rule = "scan",
              .mode = policy::Mode::audit,
-             .what = std::move(what),
+             .what = std::move(problem),
              .keys_to_remove = std::move(keys_to_remove)}},
-           *std::ranges::find(results.rbegin(), results.rend(), at.file, &CheckResult::file));
+           *std::ranges::find(results.rbegin(), results.rend(), owner.file, &CheckResult::file));
 }
 
-// A scan reads no Secret. Tempo's charts label one as they label the workload that mounts it.
+// A scan cannot read the Secret, so this assumes the workload's labels, as in Tempo's charts.
 bool StoredObjects::is_guarded_secret(const NotJudgedObject& file,
                                       const TrackedObject& workload) const {
   kube::JsonReader reader;
   const kube::Object labelled(reader.read({workload.manifest}).value_or(kube::JsonValue()));
-  kube::AdmissionRequest update = stored_request({"", "Secret", "secrets"}, labelled);
+  kube::AdmissionRequest update = create_request_for({"", "Secret", "secrets"}, labelled);
   update.name = file.name;
   update.operation = kube::Operation::update;
   return passes_selectors(update) && guards_secret(policy_, update, file.key);
 }
 
-void StoredObjects::report_gaps(const discovery::Installation& one, ObjectsByFile& objects) {
-  for (const Gap& gap : one.gaps) {
-    const NotJudgedObject unseen = unseen_file(gap);
+void StoredObjects::report_gaps(const discovery::Installation& tempo, ObjectsByFile& objects) {
+  for (const Gap& gap : tempo.gaps) {
+    const NotJudgedObject unseen = describe_unseen_file(gap);
     if (stored_.failures.empty() && !options_.tempo.upgraded_from &&
-        is_missing_config_map_file(one, gap))
+        is_missing_config_map_file(tempo, gap))
       report_missing_file(gap, objects);
     else
       not_judged_[unseen.file + '/' + unseen.key] = unseen;
@@ -491,20 +492,20 @@ void StoredObjects::report_gaps(const discovery::Installation& one, ObjectsByFil
 }
 
 void StoredObjects::report_deferred_findings(ObjectsByFile& objects) {
-  for (const auto& [file, kept] : objects) {
-    if (kept.leftovers)
-      report_on_object(place_of_stored(file), kept.leftovers->what, objects,
-                       kept.leftovers->keys_to_remove);
-    if (kept.unguarded) report_on_object(place_of_stored(file), *kept.unguarded, objects);
-    if (kept.unlabelled) stored_.report.unselected.emplace_back(*kept.unlabelled).file = file;
+  for (const auto& [file, tracked] : objects) {
+    if (tracked.leftovers)
+      report_on_object(object_place(file), tracked.leftovers->what, objects,
+                       tracked.leftovers->keys_to_remove);
+    if (tracked.unguarded) report_on_object(object_place(file), *tracked.unguarded, objects);
+    if (tracked.unlabelled) stored_.report.unselected.emplace_back(*tracked.unlabelled).file = file;
   }
 }
 
 void StoredObjects::list_installation(const discovery::Installation& tempo,
                                       const ObjectsByFile& objects) {
   const std::string file = display_file_name(tempo.place.file);
-  const auto kept = objects.find(file);
-  const std::string release = kept == objects.end() ? "" : kept->second.reference.release;
+  const auto tracked = objects.find(file);
+  const std::string release = tracked == objects.end() ? "" : tracked->second.reference.release;
   stored_.report.installations.push_back({.place = {file, tempo.place.line},
                                           .tool = tempo.tool,
                                           .chart = tempo.chart,
@@ -516,18 +517,18 @@ void StoredObjects::list_installation(const discovery::Installation& tempo,
 void StoredObjects::judge_namespace(ObjectsByFile& objects) {
   const std::size_t first_result = stored_.report.results.size();
   Manifests manifests;
-  for (const auto& [file, kept] : objects) manifests.emplace(text_name(file), kept.manifest);
+  for (const auto& [file, object] : objects) manifests.emplace(pseudo_name(file), object.manifest);
   const auto survey = survey_manifests(manifests);
-  add_stored_addresses(survey.external_references, external_references_);
+  copy_address_references(survey.external_references, external_references_);
   std::vector<const discovery::Installation*> installations;
-  for (const discovery::Installation& one : survey.installations) {
-    if (one.release) continue;
-    installations.push_back(&one);
-    report_unread_retention(one, objects);
-    exposed_services_.push_back(with_stored_files(one.exposed));
-    if (options_.include_installation_parts) stored_.parts.push_back({one});
-    list_installation(one, objects);
-    report_gaps(one, objects);
+  for (const discovery::Installation& tempo : survey.installations) {
+    if (tempo.release) continue;
+    installations.push_back(&tempo);
+    report_unread_retention(tempo, objects);
+    exposed_services_.push_back(with_display_names(tempo.exposed));
+    if (options_.include_installation_parts) stored_.parts.push_back({tempo});
+    list_installation(tempo, objects);
+    report_gaps(tempo, objects);
   }
   std::vector<NamedText> texts = to_named_texts(std::move(manifests));
   CheckOptions options = options_;
@@ -539,44 +540,44 @@ void StoredObjects::judge_namespace(ObjectsByFile& objects) {
   auto parts = options_.include_installation_parts ? run.parts : std::exchange(run.parts, {});
   merge_check_run(std::move(run), objects);
   report_deferred_findings(objects);
-  for (const discovery::Installation* one : installations) {
-    report_sub_path_overrides(*one, objects);
-    discount_outages_if_pods_ready(*one, objects);
-    if (!cannot_restart(*one, first_result)) report_not_restarted(*one, objects);
-    if (one->provisioning.is_used()) parts.push_back({*one});
+  for (const discovery::Installation* tempo : installations) {
+    report_sub_path_overrides(*tempo, objects);
+    discount_outages_if_pods_ready(*tempo, objects);
+    if (!cannot_restart(*tempo, first_result)) report_not_restarted(*tempo, objects);
+    if (tempo->provisioning.is_used()) parts.push_back({*tempo});
   }
-  ResolvedInstallations all = join_parts(policy_, options_.tempo, std::move(parts));
-  if (stored_.failures.empty()) judge_provisioning(all, objects);
-  std::ranges::move(all.tempos, std::back_inserter(stored_.tempos));
+  ResolvedInstallations resolved = join_parts(policy_, options_.tempo, std::move(parts));
+  if (stored_.failures.empty()) judge_provisioning(resolved, objects);
+  std::ranges::move(resolved.tempos, std::back_inserter(stored_.tempos));
 }
 
-void StoredObjects::judge_provisioning(const ResolvedInstallations& all, ObjectsByFile& objects) {
+void StoredObjects::judge_provisioning(const ResolvedInstallations& installations,
+                                       ObjectsByFile& objects) {
   const bool knows_policies = !stored_.unlisted_kinds.contains("NetworkPolicy");
-  for (InstallationFinding& found : check_provisioning(policy_, options_, all))
-    if (knows_policies || found.what.code != code::manifest_no_network_policy.code)
-      report_on_object(found.place, std::move(found.what), objects);
-  const bool has_tempo =
-      std::ranges::any_of(objects, [](const auto& one) { return !one.second.pod_labels.empty(); });
-  for (const auto& [file, kept] : objects)
-    if (kept.has_team_limits && !has_tempo)
-      report_on_object(place_of_stored(file),
+  for (InstallationFinding& finding : check_provisioning(policy_, options_, installations))
+    if (knows_policies || finding.what.code != code::manifest_no_network_policy.code)
+      report_on_object(finding.place, std::move(finding.what), objects);
+  const bool has_tempo = std::ranges::any_of(
+      objects, [](const auto& entry) { return !entry.second.pod_labels.empty(); });
+  for (const auto& [file, tracked] : objects)
+    if (tracked.has_team_limits && !has_tempo)
+      report_on_object(object_place(file),
                        unread_limits_diagnostic(file.substr(file.rfind('/') + 1)), objects);
 }
 
-// Rings meet across namespaces, so this comes after all of them. A finding belongs to the object
-// that has the address.
+// Must run after all namespaces are checked, because rings can merge across namespaces.
 void StoredObjects::judge_neighbours() {
   std::map<std::string, CheckResult*> results;  // by file
   for (CheckResult& result : stored_.report.results) results.emplace(result.file, &result);
   const policy::FindingCollector collector(policy_.model(), options_.now);
-  std::set<std::pair<std::string, std::string>> said;  // installations may share an object
+  std::set<std::pair<std::string, std::string>> seen;  // installations may share an object
   for (const discovery::Link& link :
        discovery::resolve_links(exposed_services_, external_references_)) {
     const auto result = results.find(link.reference.place.file);
     if (result == results.end()) continue;
-    for (Diagnostic& what : find_link_mismatches(link))
-      if (said.emplace(result->first, what.message).second)
-        collector.add({.finding = {"scan", policy::Mode::audit, {}, std::move(what)}},
+    for (Diagnostic& diagnostic : find_link_mismatches(link))
+      if (seen.emplace(result->first, diagnostic.message).second)
+        collector.add({.finding = {"scan", policy::Mode::audit, {}, std::move(diagnostic)}},
                       *result->second);
   }
 }
@@ -584,8 +585,9 @@ void StoredObjects::judge_neighbours() {
 StoredReport StoredObjects::judge(std::vector<std::string> failures) && {
   stored_.failures.insert(stored_.failures.begin(), failures.begin(), failures.end());
   for (auto& [name, objects] : namespaces_) judge_namespace(objects);
-  for (InstallationFinding& found : check_shared_storage(policy_, options_, stored_.tempos))
-    report_on_object(found.place, std::move(found.what), namespaces_[found.place.namespace_name]);
+  for (InstallationFinding& finding : find_storage_conflicts(policy_, options_, stored_.tempos))
+    report_on_object(finding.place, std::move(finding.what),
+                     namespaces_[finding.place.namespace_name]);
   judge_neighbours();
   for (const auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(object);
   summarize_namespaces();

@@ -24,8 +24,8 @@ bool is_about_missing_annotation(const policy::Finding& finding) {
   return !finding.missing.empty() || finding.what.code == code::service_would_patch.code;
 }
 
-// An empty patch is a write that changes nothing else; with `kubectl annotate`, a value would stop
-// following its rule.
+// The hint suggests an empty patch, which makes the webhook add the annotations. A value that is
+// set with `kubectl annotate` would not follow later changes of its rule.
 std::optional<policy::Finding> merge_missing_annotation_findings(
     std::vector<policy::Finding> findings, const kube::AdmissionRequest& service,
     const ShellCommand& kubectl) {
@@ -37,18 +37,18 @@ std::optional<policy::Finding> merge_missing_annotation_findings(
     const auto key = path.substr(path.find('[') + 1, path.rfind(']') - path.find('[') - 1);
     annotations.push_back(finding.missing.empty() ? key : finding.missing);
   }
-  policy::Finding all = std::ranges::max(findings, {}, [](const policy::Finding& finding) {
+  policy::Finding merged = std::ranges::max(findings, {}, [](const policy::Finding& finding) {
     return finding.what.severity == Severity::error;
   });
-  all.what.reasons.clear();  // Nothing may follow the command.
-  all.what.path = "metadata.annotations";
-  all.missing = joined(annotations, ", ");
-  all.what.message = "missing annotations: " + all.missing;
+  merged.what.reasons.clear();  // The hint must end with the command.
+  merged.what.path = "metadata.annotations";
+  merged.missing = joined(annotations, ", ");
+  merged.what.message = "missing annotations: " + merged.missing;
   ShellCommand patch =
       kubectl.with({"-n", service.namespace_name, "patch", "service", service.name, "--type=json"});
-  all.what.hint = "an empty patch adds them:\n" + patch.add_assignment("--patch", "[]").text();
-  all.step = {.start = 0, .needs_webhook = true};
-  return all;
+  merged.what.hint = "an empty patch adds them:\n" + patch.add_assignment("--patch", "[]").text();
+  merged.step = {.start = 0, .needs_webhook = true};
+  return merged;
 }
 
 std::vector<policy::Finding> filter_different_value_findings(
@@ -61,19 +61,20 @@ std::vector<policy::Finding> filter_different_value_findings(
 
 void copy_different_value_hints(const std::vector<policy::Finding>& different_values,
                                 CheckResult& result) {
-  for (const policy::Finding& known : different_values)
-    for (ReportedFinding& found : result.findings) {
-      policy::Finding& finding = found.finding;
-      if (finding.what.code != known.what.code || finding.what.path != known.what.path ||
-          finding.rule != known.rule)
+  for (const policy::Finding& original : different_values)
+    for (ReportedFinding& reported : result.findings) {
+      policy::Finding& finding = reported.finding;
+      if (finding.what.code != original.what.code || finding.what.path != original.what.path ||
+          finding.rule != original.rule)
         continue;
-      finding.what.hint = known.what.hint;
-      finding.step = known.step;
-      finding.update = known.update;
+      finding.what.hint = original.what.hint;
+      finding.step = original.step;
+      finding.update = original.update;
     }
 }
 
-// The webhook writes its record again if it still needs one.
+// The suggested command also removes the annotation that lists the added keys. The webhook writes
+// that annotation again if it is still needed.
 std::optional<policy::Finding> check_leftover_annotations(const policy::Policy& policy,
                                                           const policy::Question& service) {
   const kube::AdmissionRequest& request = service.request;

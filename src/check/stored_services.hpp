@@ -1,4 +1,4 @@
-// What a scan says about the annotations of a stored Service.
+// Builds the findings of a scan about the annotations of a stored Service.
 #pragma once
 
 #include <optional>
@@ -15,20 +15,23 @@ namespace tempo_admission::check {
 
 [[nodiscard]] bool is_about_missing_annotation(const policy::Finding& finding);
 
-// One finding for all of these that are about a missing annotation, because one command adds them
-// all.
+// Merges all findings about missing annotations into one, because a single command adds them all.
+// Returns nullopt if there are none.
 [[nodiscard]] std::optional<policy::Finding> merge_missing_annotation_findings(
     std::vector<policy::Finding> findings, const kube::AdmissionRequest& service,
     const ShellCommand& kubectl);
 
-// Only managedFields show that a different value is the webhook's own, and the check of a namespace
-// does not have them. So a finding gets the hint of the one that was made with them.
+// Returns the service/different-value findings among `findings`.
 [[nodiscard]] std::vector<policy::Finding> filter_different_value_findings(
     const std::vector<policy::Finding>& findings);
+// Copies the hints of `different_values` to the matching findings in `result`. Those hints are
+// better because they were computed with managedFields, which show whether the webhook itself wrote
+// a value. The check that produced `result` did not see managedFields.
 void copy_different_value_hints(const std::vector<policy::Finding>& different_values,
                                 CheckResult& result);
 
-// scan/leftover-annotation. The Service must have its managedFields.
+// Returns scan/leftover-annotation if the Service has annotations that the webhook added and that
+// no rule sets any more. The Service must include its managedFields.
 [[nodiscard]] std::optional<policy::Finding> check_leftover_annotations(
     const policy::Policy& policy, const policy::Question& service);
 

@@ -34,21 +34,22 @@ namespace {
 
 constexpr const char* name_label_key = "app.kubernetes.io/name";
 
-// The operator takes back a label that it has not written.
-bool is_of_operator(const kube::Object& object) {
+// Labelling such an object is pointless, because the operator removes labels that it did not write.
+bool is_managed_by_operator(const kube::Object& object) {
   return object.labels().find("app.kubernetes.io/managed-by") == "tempo-operator";
 }
 
-// Each of the labels is "KEY=VALUE".
-bool would_overwrite(const std::vector<std::string>& labels, const kube::Object& object) {
+// Returns true if the object already has the key of any of `labels`, which have the form
+// "KEY=VALUE".
+bool would_overwrite_label(const std::vector<std::string>& labels, const kube::Object& object) {
   return std::ranges::any_of(labels, [&](std::string_view label) {
     return object.labels().contains(label.substr(0, label.find('=')));
   });
 }
 
-std::string advice_to_label(const kube::AdmissionRequest& request,
-                            const std::vector<std::string>& labels, const ShellCommand& kubectl) {
-  if (would_overwrite(labels, request.object))
+std::string format_label_hint(const kube::AdmissionRequest& request,
+                              const std::vector<std::string>& labels, const ShellCommand& kubectl) {
+  if (would_overwrite_label(labels, request.object))
     return "the label has another value; if nothing selects the " + std::string(request.kind.kind) +
            " by that, set " + joined(labels) + " in metadata.labels of its manifest";
   ShellCommand command = kubectl.with(
@@ -57,9 +58,9 @@ std::string advice_to_label(const kube::AdmissionRequest& request,
   return "put the label into metadata.labels of its manifest, and run:\n" + command.text();
 }
 
-std::string advice_to_label_as_tempo(const policy::Question& question) {
-  return advice_to_label(question.request, {std::string(name_label_key) + "=tempo"},
-                         question.terms.kubectl);
+std::string format_tempo_label_hint(const policy::Question& question) {
+  return format_label_hint(question.request, {std::string(name_label_key) + "=tempo"},
+                           question.terms.kubectl);
 }
 
 std::optional<policy::TextFormat> format_of_key(const std::string& key, const CheckResult& result) {
@@ -70,8 +71,8 @@ std::optional<policy::TextFormat> format_of_key(const std::string& key, const Ch
   return std::nullopt;
 }
 
-bool gains_by_label(const policy::Policy& policy, const policy::Question& service,
-                    std::string_view json) {
+bool would_benefit_from_label(const policy::Policy& policy, const policy::Question& service,
+                              std::string_view json) {
   auto object = nlohmann::json::parse(json, nullptr, false);
   if (!object.is_object() || !service.request.object.has_metadata() ||
       service.request.object.labels().state() == kube::StringMap::State::malformed)
@@ -82,38 +83,41 @@ bool gains_by_label(const policy::Policy& policy, const policy::Question& servic
   kube::AdmissionRequest request = service.request;
   request.object = kube::Object(reader.read({labelled_json}).value_or(kube::JsonValue()));
   const policy::Question labelled{.request = request, .now = service.now, .terms = service.terms};
-  const auto missing_in = [&](const policy::Question& question) {
+  const auto count_missing = [&](const policy::Question& question) {
     return std::ranges::count_if(decide(policy, question).findings, is_about_missing_annotation);
   };
-  const auto why_unselected = explain_why_no_rule_selects(policy, labelled);
-  return missing_in(labelled) > missing_in(service) ||
-         (why_unselected && !why_unselected->hint.empty());
+  const auto explanation = explain_why_no_rule_selects(policy, labelled);
+  return count_missing(labelled) > count_missing(service) ||
+         (explanation && !explanation->hint.empty());
 }
 
 }  // namespace
 
 policy::Finding unguarded_file_finding(const policy::Policy& policy,
                                        const kube::AdmissionRequest& config_map,
-                                       const policy::NotJudged& why, const CheckResult& result,
-                                       const ShellCommand& kubectl) {
+                                       const policy::NotJudged& not_judged,
+                                       const CheckResult& result, const ShellCommand& kubectl) {
   policy::Finding finding{
-      "scan", policy::Mode::audit, why.key,
-      diagnostic(code::scan_unguarded, {}, why.key + " is unguarded: " + why.reason,
+      "scan", policy::Mode::audit, not_judged.key,
+      diagnostic(code::scan_unguarded, {}, not_judged.key + " is unguarded: " + not_judged.reason,
                  "add a policy rule for it")};
-  const auto format = format_of_key(why.key, result);
-  const auto rule =
-      format ? suggest_rule_for_file(policy.model(), config_map, why.key, *format) : std::nullopt;
-  if (rule && (why.labels.empty() || would_overwrite(why.labels, config_map.object))) {
+  const auto format = format_of_key(not_judged.key, result);
+  const auto rule = format
+                        ? suggest_rule_for_file(policy.model(), config_map, not_judged.key, *format)
+                        : std::nullopt;
+  if (rule &&
+      (not_judged.labels.empty() || would_overwrite_label(not_judged.labels, config_map.object))) {
     finding.what.hint = rule->advice;
     finding.rule_to_add = rule->item;
-  } else if (!why.labels.empty()) {
-    finding.what.hint =
-        "fix its errors, if it has any; " + advice_to_label(config_map, why.labels, kubectl);
+  } else if (!not_judged.labels.empty()) {
+    finding.what.hint = "fix its errors, if it has any; " +
+                        format_label_hint(config_map, not_judged.labels, kubectl);
   }
   return finding;
 }
 
-// To enforce is to raise the policy's strictest mode, which a lower `workloadMode` does not follow.
+// Reports nothing if `workloadMode` is below the policy's strictest mode, because enforcing the
+// policy would then not guard the workload even with the label.
 std::optional<Diagnostic> check_unguarded_workload(const policy::Policy& policy,
                                                    const policy::Question& workload) {
   const kube::AdmissionRequest& request = workload.request;
@@ -121,21 +125,21 @@ std::optional<Diagnostic> check_unguarded_workload(const policy::Policy& policy,
   if (mode == policy::Mode::off ||
       mode < strictest_mode(in_namespace(policy, request.namespace_name)) ||
       exempts_namespace(policy, request.namespace_name) ||
-      policy::rollout_kind_of(request) == nullptr || is_of_operator(request.object) ||
+      policy::rollout_kind_of(request) == nullptr || is_managed_by_operator(request.object) ||
       find_rollout_rule(policy, workload))
     return std::nullopt;
   return diagnostic(code::scan_unguarded, {},
                     "the workload is unguarded: without the label app.kubernetes.io/name: tempo, "
                     "an image that cannot start passes",
-                    advice_to_label_as_tempo(workload));
+                    format_tempo_label_hint(workload));
 }
 
 std::optional<UnselectedService> check_unlabelled_service(const policy::Policy& policy,
                                                           const policy::Question& service,
                                                           std::string_view json) {
   const kube::AdmissionRequest& request = service.request;
-  if (is_recognized(policy, request.object) || is_of_operator(request.object) ||
-      !gains_by_label(policy, service, json))
+  if (is_recognized(policy, request.object) || is_managed_by_operator(request.object) ||
+      !would_benefit_from_label(policy, service, json))
     return std::nullopt;
   const char* caution =
       policy::is_load_balancer(request.object)
@@ -146,7 +150,7 @@ std::optional<UnselectedService> check_unlabelled_service(const policy::Policy& 
       .namespace_name = std::string(request.namespace_name),
       .name = std::string(request.name),
       .reason = "it leads to Tempo's pods, but lacks the label app.kubernetes.io/name: tempo",
-      .hint = caution + advice_to_label_as_tempo(service)};
+      .hint = caution + format_tempo_label_hint(service)};
 }
 
 }  // namespace tempo_admission::check

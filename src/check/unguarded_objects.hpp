@@ -1,5 +1,6 @@
-// What a scan advises for an object of Tempo that no rule selects. Its commands only add a label to
-// the object's own metadata, so they overwrite nothing, change no selector and restart no pod.
+// Builds a scan's advice for Tempo objects that no rule selects. The suggested commands only add a
+// label to the object's own metadata, so they do not overwrite anything, change a selector or
+// restart a pod.
 #pragma once
 
 #include <optional>
@@ -16,19 +17,21 @@
 
 namespace tempo_admission::check {
 
-// Returns scan/unguarded for a file of the result's ConfigMap, with a label or a rule to add.
+// Returns the scan/unguarded finding for one file of a ConfigMap. Its hint suggests a label or a
+// rule to add.
 [[nodiscard]] policy::Finding unguarded_file_finding(const policy::Policy& policy,
                                                      const kube::AdmissionRequest& config_map,
-                                                     const policy::NotJudged& why,
+                                                     const policy::NotJudged& not_judged,
                                                      const CheckResult& result,
                                                      const ShellCommand& kubectl);
 
-// Returns scan/unguarded if only Tempo's label keeps the policy from guarding the workload.
+// Returns scan/unguarded if the policy would guard the workload but for the missing Tempo label.
 [[nodiscard]] std::optional<Diagnostic> check_unguarded_workload(const policy::Policy& policy,
                                                                  const policy::Question& workload);
 
-// Returns nullopt unless Tempo's label would bring the Service annotations, or the way to them.
-// `json` is the text of the Service.
+// Returns advice to add Tempo's label to the Service. Returns nullopt unless the label would make a
+// rule annotate the Service, or would lead to a hint on how to achieve that. `json` is the
+// Service's manifest.
 [[nodiscard]] std::optional<UnselectedService> check_unlabelled_service(
     const policy::Policy& policy, const policy::Question& service, std::string_view json);
 

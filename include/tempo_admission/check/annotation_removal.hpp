@@ -1,4 +1,4 @@
-// The command that removes annotations, for one Service or for all of a release.
+// Builds the kubectl command that removes annotations from one or more Services.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace tempo_admission::check {
 
-// `kubectl` names the namespace already.
+// Returns `kubectl annotate service NAME... KEY-...`. `kubectl` must already select the namespace.
 [[nodiscard]] inline ShellCommand annotation_removal_command(
     ShellCommand kubectl, const std::vector<std::string>& services,
     const std::vector<std::string>& keys) {

@@ -1,5 +1,5 @@
-// The limits that each tenant gets, beside the bounds that the policy sets for them. Knows nothing
-// of output formats.
+// Builds tables of each tenant's effective limits, together with the minimum and maximum that the
+// policy allows. Formatting the tables is left to the caller.
 #pragma once
 
 #include <cstdint>
@@ -31,23 +31,23 @@ struct BoundedLimit {
 };
 
 struct BoundedTenant {
-  std::string name;                       // without credentials; "*" is for all others
-  std::vector<BoundedLimit> limits = {};  // one for each field of the table
+  std::string name;  // Credentials are redacted. "*" means all unlisted tenants.
+  std::vector<BoundedLimit> limits = {};  // in the order of BoundedTable::fields
 };
 
-// The tenants of one Tempo.
+// The limits of all tenants of one Tempo installation.
 struct BoundedTable {
   Place place;
-  std::set<std::string> notes;  // why something is unknown, or is not in force
+  std::set<std::string> notes;  // why a limit is unknown or does not take effect
   // The paths of the main limits, and of all other fields that the policy bounds.
   std::vector<std::string> fields = {};
   std::vector<BoundedTenant> tenants = {};
-  std::string name = {};            // of the release, or else of a workload; it may be empty
-  std::string namespace_name = {};  // empty: not known
+  std::string name = {};  // The name of the Helm release, or else of a workload. It may be empty.
+  std::string namespace_name = {};  // empty if unknown
   bool is_rate_per_distributor = false;
 };
 
-// The tables have no name and no value from a Secret.
+// Returns one table for each installation. Names and values that come from a Secret are left out.
 [[nodiscard]] std::vector<BoundedTable> bounded_limits(
     const policy::Policy& policy, const CheckOptions& options,
     const std::vector<ResolvedInstallation>& tempos);

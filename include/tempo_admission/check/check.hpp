@@ -1,5 +1,6 @@
-// The offline engine: texts in, results and corrected texts out. The texts of one call are judged
-// together, as the objects of one cluster or the values of one release. Calls share no state.
+// Entry points of the offline checker. They take the contents of files and return findings or fixed
+// contents. The files of one call are checked together, as the objects of one cluster or the values
+// of one Helm release. Calls share no state.
 #pragma once
 
 #include <vector>
@@ -17,36 +18,39 @@ namespace tempo_admission::check {
 [[nodiscard]] CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
                                  std::vector<NamedText> texts);
 
-// Only the first step: the run has the parts of the installations and what is not known, but no
-// results.
+// Runs only the resolve step, without any rule. The returned run has no results. It contains the
+// parts of the installations, and lists the input that could not be understood.
 [[nodiscard]] CheckRun resolve_all(const policy::Policy& policy, const CheckOptions& options,
                                    std::vector<NamedText> texts);
 
-// Applies the edits of all findings, and reports what is left.
+// Applies the automatic fixes of all findings, and reports the findings that remain.
 [[nodiscard]] CheckRun fix_all(const policy::Policy& policy, const CheckOptions& options,
                                std::vector<NamedText> texts, const FixTarget& target);
 
-// Checks for options.tempo.version. Each finding also says whether the Tempo that runs before the
-// upgrade has it, and what fix_all() would do about it.
+// Checks the files against the upgrade's target, `options.tempo.version`. Each finding also records
+// whether the currently running version has it too, and what fix_all() would do about it.
 [[nodiscard]] CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
                                     const std::vector<NamedText>& texts);
 
-// All that a survey has found, and what the runs of its groups have added.
+// The input of links_in(): the results of discovery, and the Services of each Helm release, which
+// are known only after the release has been checked.
 struct LinkSources {
   std::span<const discovery::Installation> installations;
   const discovery::ExternalReferences& external_references;
   const ServicesByRelease& of_releases;
 };
 
-// The addresses that lead to the installations, and the rings that may meet.
-[[nodiscard]] std::vector<discovery::Link> links_in(const LinkSources& all);
+// Returns the links of the installations: addresses that point to their Services, and memberlist
+// rings that could merge with each other.
+[[nodiscard]] std::vector<discovery::Link> links_in(const LinkSources& sources);
 
-// How installations fit their clients, their Services and other rings.
+// Checks that each installation is compatible with its clients, its Services and other rings.
 [[nodiscard]] CheckReport check_links(const policy::Policy& policy, const CheckOptions& options,
                                       std::span<const discovery::Link> links);
 
-// Adds to the report what keeps declared tokens and limits from taking effect, and the Tempos that
-// delete the traces of others. `parts` are those of all groups.
+// Runs the checks that need whole installations, and adds their findings to `report`: declared
+// tokens and limits that cannot take effect, and installations that delete each other's traces.
+// `parts` must contain the installation parts from all groups of files.
 void check_installations(const policy::Policy& policy, const CheckOptions& options,
                          std::vector<ResolvedInstallation> parts, CheckReport& report);
 

@@ -1,4 +1,4 @@
-// The objects of one namespace of a cluster, as texts for the engine.
+// Presents the objects of one cluster namespace to the checker as if they were files.
 #pragma once
 
 #include <map>
@@ -12,10 +12,11 @@
 
 namespace tempo_admission::check {
 
-// By the name of its text. The engine relates texts by their directories, so all are in one.
+// Maps a pseudo file name, such as "tracing/service:a", to the object's manifest. The name has a
+// colon so that all objects are in one directory, because the checker relates files by directory.
 using Manifests = std::map<std::string, std::string>;
 
-// Returns the object of a text as reports name it: "tracing/service/a" of "tracing/service:a".
+// Converts a pseudo file name such as "tracing/service:a" to "tracing/service/a", for reports.
 [[nodiscard]] inline std::string display_file_name(std::string name) {
   if (const auto colon = name.rfind(':'); colon != name.npos) name[colon] = '/';
   return name;
@@ -25,12 +26,12 @@ using Manifests = std::map<std::string, std::string>;
 
 [[nodiscard]] std::vector<NamedText> to_named_texts(Manifests manifests);
 
-// Whether the gap is a file that only one ConfigMap could have.
+// Returns true if the gap is a missing file that can only come from one particular ConfigMap.
 [[nodiscard]] bool is_missing_config_map_file(const discovery::Installation& installation,
                                               const Gap& gap);
 
-// The overrides file, if a container mounts it with subPath; otherwise null. The kubelet never
-// updates such a file (kubernetes.io/docs/concepts/storage/volumes/#configmap).
+// Returns the overrides file if a container mounts it with subPath, and null otherwise. The kubelet
+// never updates such a file (kubernetes.io/docs/concepts/storage/volumes/#configmap).
 [[nodiscard]] const discovery::TempoFile* find_sub_path_overrides(
     const discovery::Installation& tempo);
 

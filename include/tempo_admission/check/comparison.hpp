@@ -1,5 +1,5 @@
-// Compares two states of the same files: a pull request and its base, or today and an upgrade.
-// Knows nothing of file systems.
+// Compares two states of the same files: a pull request and its base, or the files before and after
+// an upgrade of Tempo. It reads files only through the callbacks in `State`.
 #pragma once
 
 #include <functional>
@@ -17,53 +17,55 @@
 
 namespace tempo_admission::check {
 
-// The files at one time. The functions take names below its top directory.
+// A snapshot of the files. `read` and `has_directory` take paths relative to its root directory.
 struct State {
   ResolvedInstallations installed;
-  std::set<std::string> unjudged = {};  // files with something of Tempo's that was not judged
-  // The name of a file below the top directory, which is the same in both states.
+  std::set<std::string> unjudged = {};  // files with Tempo content that was not checked
+  // Returns a file's path relative to the root directory, so that it is equal in both states.
   std::function<std::string(const std::string&)> name_of = [](const auto& file) { return file; };
   std::function<std::optional<std::string>(const std::string&)> read = {};
   std::function<bool(const std::string&)> has_directory = {};
 };
 
-// One of them is null for an installation that is new, or gone. Borrows from the states.
+// One installation in both states. `before` is null if it is new, and `after` is null if it was
+// removed. The pointers refer into the states.
 struct InstallationPair {
   const ResolvedInstallation* before = nullptr;
   const ResolvedInstallation* after = nullptr;
 };
 
-// Follows each installation through moved files and renamed folders, in time linear in their
-// number. One that an overlay has split off is paired with the one that it was a part of.
+// Matches the installations of the two states, even across moved files and renamed folders, in
+// linear time. If a new overlay splits an installation off, it is paired with the original one.
 [[nodiscard]] std::vector<InstallationPair> pair_installations(const State& before,
                                                                const State& after);
 
 // Whether the caller also reports the errors of the new files.
 enum class Errors : bool { reported, hidden };
 
-// By code and tenant, the places of the installations that have such an error.
+// Maps an error's code and tenant to the locations of the installations that have the error.
 using PlacesByError = std::map<std::pair<std::string, std::string>, std::set<std::string>>;
 
 struct Comparison {
   CheckReport report;
-  // The webhook refuses an update for these. An error that the base had too still blocks the
-  // update of its own tenant.
+  // The errors for which the webhook would refuse the update. An error that the base already had
+  // still blocks an update of the tenant that has it.
   PlacesByError refusals;
-  // The webhook lets these pass, because their tenant only improves.
+  // The errors that the webhook would tolerate, because the change only improves their tenant.
   PlacesByError improvements = {};
   std::vector<std::string> notes = {};
-  std::vector<std::pair<std::string, std::string>> access_changes = {};     // each after its place
-  std::vector<std::pair<std::string, tempo::ClientRestart>> restarts = {};  // likewise
+  // In both lists, the first member of a pair is the location of the tenant declaration.
+  std::vector<std::pair<std::string, std::string>> access_changes = {};
+  std::vector<std::pair<std::string, tempo::ClientRestart>> restarts = {};
 };
 
-// Reports lost traces, and what the policy's rules about changes refuse. There is one result for
-// each installation that has a finding.
+// Reports the changes that lose traces or violate the policy's rules for updates. The report has
+// one result for each installation with a finding.
 [[nodiscard]] Comparison compare(const policy::Policy& policy, const CheckOptions& options,
                                  const State& before, const State& after,
                                  const std::vector<InstallationPair>& pairs, Errors errors);
 
-// Reports the traces that the upgrade of the options loses. `after` was resolved with these
-// options, and `before` without an upgrade.
+// Reports the traces that the upgrade described in `options` would lose. `after` must have been
+// resolved with these options, and `before` without an upgrade.
 [[nodiscard]] CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& options,
                                           const State& before, const State& after);
 

@@ -1,5 +1,5 @@
-// The webhook refuses an update after which the probes of ready pods must fail. `check --base`
-// agrees, and assumes that the pods of the base are ready.
+// The webhook refuses an update that makes the probes of ready pods fail. `check --base` applies
+// the same rule, and assumes that the pods of the base are ready.
 #pragma once
 
 #include <map>
@@ -12,7 +12,8 @@
 
 namespace tempo_admission::check {
 
-// By the place of each installation in which a newly failing probe is an error, that error's mode.
+// The installations in which a newly failing probe is an error. The key is an installation's
+// location, and the value is the mode in which the error is reported.
 using GuardedProbes = std::map<std::string, policy::Mode>;
 
 [[nodiscard]] GuardedProbes guarded_probes(const policy::Policy& policy,

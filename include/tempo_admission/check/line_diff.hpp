@@ -1,4 +1,4 @@
-// Shows the changes of a text. Knows nothing of findings.
+// Formats the difference between two versions of a file.
 #pragma once
 
 #include <string>
@@ -6,10 +6,9 @@
 
 namespace tempo_admission::check {
 
-// What changed between two texts, for people and for patch(1): a unified diff with three lines of
-// context; empty if the texts are equal. Changes that are far apart and very many are shown as one.
-// Lines that may hold a credential or a command of a CI runner are left out, or hidden where they
-// changed.
+// Returns a unified diff with three lines of context, which patch(1) accepts, or "" if the contents
+// are equal. If there are very many changes far apart, they are shown as one large change. A line
+// that may contain a credential or a CI runner command is omitted, or masked if it changed.
 [[nodiscard]] std::string line_diff(std::string_view file, std::string_view before,
                                     std::string_view after);
 

@@ -1,5 +1,5 @@
-// Resolves and judges one workload with the ConfigMaps that it mounts. Those are decoded already,
-// and no finding is placed, so only Tempo's own files are parsed.
+// Checks the ConfigMaps that one workload mounts. The ConfigMaps are already decoded and the
+// findings need no source locations, so only Tempo's own files have to be parsed.
 #pragma once
 
 #include <map>
@@ -18,14 +18,16 @@
 namespace tempo_admission::check {
 
 struct MountedCheckResult {
-  std::vector<discovery::Installation> installations = {};  // each has a container
-  std::vector<CheckResult> results = {};   // for each ConfigMap and each way to read it
-  std::vector<policy::Setup> setups = {};  // one for each Tempo, with its version
+  std::vector<discovery::Installation> installations = {};  // each has at least one container
+  // One result for each ConfigMap and each distinct setup that reads it.
+  std::vector<CheckResult> results = {};
+  std::vector<policy::Setup> setups = {};  // one for each installation, with its version set
 };
 
 using ConfigMapsByName = std::map<std::string, kube::Object>;
 
-// All objects are in the namespace of the options. `unpack_limits` must have an effort.
+// Checks the files that `workload` mounts from `config_maps`. All objects must be in
+// `options.namespace_name`, and `unpack_limits.effort` must be set.
 [[nodiscard]] MountedCheckResult check_mounted_config_maps(const policy::Policy& policy,
                                                            const CheckOptions& options,
                                                            const discovery::FileFacts& workload,

@@ -1,4 +1,4 @@
-// What a check is given: texts, and what is known about them. Knows nothing of flags or files.
+// The input of a check: the contents of files, and the options that describe how to read them.
 #pragma once
 
 #include <chrono>
@@ -19,7 +19,7 @@
 
 namespace tempo_admission::check {
 
-// A text that was handed in.
+// The name and the contents of one input file.
 struct NamedText {
   std::string file;  // as named on the command line
   std::string text;
@@ -31,37 +31,46 @@ enum class InputKind : std::uint8_t { manifests, overrides, helm_values, config 
 
 struct CheckOptions {
   InputKind input = InputKind::manifests;
-  std::optional<kube::Phase> phase = {};     // nullopt: mutate, then validate the result
-  std::optional<policy::Mode> ceiling = {};  // the mode of findings that no rule makes
-  // A command always has a time. Without one, all that has an end date counts as expired.
+  std::optional<kube::Phase> phase = {};  // nullopt: mutate, then validate the result
+  // The mode of findings that do not come from a policy rule.
+  std::optional<policy::Mode> ceiling = {};
+  // The current time, which commands always set. If it is nullopt, every policy entry with an end
+  // date counts as expired.
   std::optional<std::chrono::sys_seconds> now = std::chrono::sys_seconds();
-  std::string namespace_name = "default";  // of objects that name none
+  std::string namespace_name = "default";  // for objects without a namespace
   policy::Terms tempo = {};
-  // tempo.upgraded_from was given; otherwise it is a guess, and the files may say another version.
+  // True if the user specified `tempo.upgraded_from`. Otherwise that version is a guess, and a
+  // version found in the files takes precedence.
   bool names_running_version = false;
-  helm::ChartVersion chart = {};  // of values; empty: the files say it, or their keys do
-  // Those that read the texts; they must outlive the check. Without any, values say themselves how
-  // they are merged, and other files have only the flags above.
+  // The chart that Helm values are for. If empty, it is detected from the files or their keys.
+  helm::ChartVersion chart = {};
+  // The installations that read the input files. They must outlive the check. If there are none,
+  // Helm values alone determine how they are merged, and other files depend only on the options
+  // above.
   std::span<const discovery::Installation* const> installations = {};
-  // The files were not named, so documents and objects in them that are not Tempo's are skipped.
+  // True if a directory search found the files. Documents and objects that are unrelated to Tempo
+  // are then skipped.
   bool is_search = false;
-  // The file that each secret annotation value came from. Results have its name in the value's
-  // place, and no edit writes such a value.
+  // Maps each secret annotation value to the file that it was read from. Results show the file's
+  // name in place of the value, and no fix writes such a value.
   std::map<std::string, std::string> file_of_value = {};
-  bool include_installation_parts = false;  // the run also has the parts of its installations
-  Effort* effort_for_losses = nullptr;      // shared by all comparisons; nullptr: no limit
-  std::string release = {};                 // that the confirmations of a review name
+  bool include_installation_parts = false;  // whether to fill in CheckRun::parts
+  // The work budget that all searches for lost traces share. Null means unlimited.
+  Effort* effort_for_losses = nullptr;
+  // The Helm release to mention in the confirmations that the webhook suggests.
+  std::string release = {};
 
-  // The webhook asks, so no file gets more findings or more steps than the policy's limits allow.
+  // Returns true if the webhook runs this check for a rollout. The policy's limits on the findings
+  // and the work per file then apply.
   [[nodiscard]] bool is_review() const { return tempo.asker == policy::Asker::rollout; }
-  // Whether the user has said where objects without a namespace go.
+  // Returns true if the user chose a namespace for the objects that have none.
   [[nodiscard]] bool has_explicit_namespace() const { return namespace_name != "default"; }
 };
 
-// Where corrected texts go.
+// The destination of fixed files.
 struct FixTarget {
-  // Is called once for each text, changed or not, with `after` in the encoding of `before`. After
-  // an error, the text counts as unchanged.
+  // Called once for each input file, even if it is unchanged. `after` has the same encoding as
+  // `before`. If it returns an error, the file counts as unchanged.
   std::function<Result<void>(const NamedText& before, const std::string& after)> write;
   bool is_preview = false;  // `write` only shows the changes
 };

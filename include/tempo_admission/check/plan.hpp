@@ -1,5 +1,5 @@
-// Decides which of many files are judged together. Keeps facts about the files, not their texts.
-// Knows nothing of file systems.
+// Divides many input files into groups that are checked together. It keeps only facts about the
+// files, not their contents, and does not access the file system.
 #pragma once
 
 #include <cstddef>
@@ -25,29 +25,31 @@
 
 namespace tempo_admission::check {
 
-// What makes a file worth parsing, besides the signs of Tempo.
+// Words that make a file worth parsing even if it shows no other sign of Tempo.
 using WantedWords = std::vector<std::string>;
 
-// Returns nullopt, without parsing, for most files that are not Tempo's. `path` is the name below
-// the directory that is searched. Any thread may call this.
+// Extracts the facts that discovery needs from a file. For most files that a search found and that
+// are unrelated to Tempo, it returns nullopt without parsing them. `path` is relative to the
+// searched directory. Thread-safe.
 [[nodiscard]] std::optional<discovery::FileFacts> look_at(const NamedText& file,
                                                           std::string_view path,
-                                                          discovery::Chosen chosen,
+                                                          discovery::Chosen chosen_by,
                                                           const WantedWords& words = {});
 
-// Files that are judged in one call: manifests that say something about each other, one of Tempo's
-// own files, or the values of all releases that share a file.
+// Files that are checked in one call: manifests that refer to each other, a single tempo.yaml or
+// overrides file, or the values of all Helm releases that share a file.
 struct Group {
-  std::optional<InputKind> kind = {};  // nullopt: the user has said it
+  std::optional<InputKind> kind = {};  // nullopt if the user specified the kind
   std::vector<std::string> files = {};
-  std::vector<const discovery::Installation*> installations = {};  // of the plan
-  bool is_named = false;      // not all of its files were found by a search
-  std::size_t new_files = 0;  // that no group before it has
-  bool is_rendered = false;   // a render made or read one of its files, so none may be edited
+  std::vector<const discovery::Installation*> installations = {};  // owned by the `Plan`
+  bool is_named = false;      // the user listed at least one of the files explicitly
+  std::size_t new_files = 0;  // the number of files that are in no earlier group
+  // True if a file is the input or the output of a render. No file of the group may then be edited.
+  bool is_rendered = false;
 };
 
-// The options borrow from the group.
-[[nodiscard]] CheckOptions options_for_group(const Group& group, CheckOptions given);
+// Returns `options` adjusted for checking the group. The result must not outlive the group.
+[[nodiscard]] CheckOptions options_for_group(const Group& group, CheckOptions options);
 
 struct Plan : RenderedFiles {
   Plan() = default;
@@ -57,24 +59,28 @@ struct Plan : RenderedFiles {
   std::vector<discovery::Installation> installations;
   std::vector<Group> groups;
   discovery::ExternalReferences surroundings;
-  std::set<std::string> wanted;  // as in discovery::Survey
-  // What is known without judging: the installations that no chart makes, and what is not judged.
+  std::set<std::string> wanted;  // copied from discovery::Survey::wanted
+  // The part of the report that is known before any rule runs: the installations that are not Helm
+  // releases, and the input that cannot be checked.
   CheckReport report;
 };
 
 class Planner {
  public:
-  // `namespace_name` is that of objects without one.
+  // `namespace_name` is used for objects without a namespace.
   explicit Planner(std::string namespace_name) : namespace_name_(std::move(namespace_name)) {}
 
   void add(discovery::FileFacts facts);
-  // Files with one of these words have to be added, too.
+  // Returns the names that link other files to the added ones. The caller must also add every file
+  // that contains one of these names.
   [[nodiscard]] WantedWords linking_names() const { return discovery::linking_names(facts_); }
-  // References lead only to `files`, added or not. `read` may return them in any encoding. With
-  // `run`, what a tool renders takes the place of each installation that is partial.
+  // Finds the installations and groups their files. References are followed only to `files`,
+  // whether or not those were added. `read` may return any encoding. If `run` is set, each partial
+  // installation is replaced by the output of its rendering tool.
   [[nodiscard]] Plan plan(std::vector<std::string_view> files, const discovery::ReadFile& read,
                           const RunRenders& run = {}) const;
-  // Lists these files as not judged, as plan() does with those that it finds.
+  // Adds the files to the plan's list of unchecked input, as plan() does for the unreadable files
+  // that it finds itself.
   void list_unread(std::span<const Gap> files, Plan& plan) const;
 
  private:
@@ -82,7 +88,7 @@ class Planner {
   std::vector<discovery::FileFacts> facts_;
   std::vector<std::string> manifests_;
   std::vector<bool> are_named_;
-  std::vector<discovery::FileTraits> traits_;  // of each of manifests_
+  std::vector<discovery::FileTraits> traits_;  // parallel to manifests_
 };
 
 }  // namespace tempo_admission::check

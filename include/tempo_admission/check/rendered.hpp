@@ -1,5 +1,5 @@
-// Puts what tools have rendered in the place of the installations that the files describe, and
-// leads its findings back to the files. Starts no program itself.
+// Supports `--render`: replaces installations with the output of tools such as Helm, and maps
+// findings in that output back to the user's files. The caller runs the tools.
 #pragma once
 
 #include <functional>
@@ -18,10 +18,11 @@
 
 namespace tempo_admission::check {
 
-// What a render printed. An error says why there is nothing, and quotes nothing of the tool's.
+// The output of a successful render. A failed render yields an error instead, whose message must
+// not quote the tool's output.
 struct RenderOutput {
   std::string text;
-  bool lacks_variables = false;  // the tool has put nothing in their place
+  bool lacks_variables = false;  // some variables were not substituted
 };
 using RunRenders =
     std::function<std::vector<Result<RenderOutput>>(std::span<const discovery::Render>)>;
@@ -32,20 +33,23 @@ struct RenderedText {
 };
 
 struct RenderedFiles {
-  std::map<std::string, RenderedText> rendered;  // by the name that stands for a file's
-  std::set<std::string> covered;                 // the files that are judged through these
+  std::map<std::string, RenderedText> rendered;  // by pseudo file name
+  std::set<std::string> covered;  // The user's files that are checked through the rendered output.
 };
 
-// As discovery::survey(); `read` must also return the texts that this adds to `made`. An
-// installation whose render fails stays as it is, with one more gap.
+// Like discovery::survey(), but also renders installations with `run` and stores the output in
+// `rendered_files`. `read` must return that output when given its pseudo file name. If a render
+// fails, its installation is kept, with an additional gap.
 [[nodiscard]] discovery::Survey survey_with_rendering(std::span<const discovery::FileFacts> facts,
                                                       std::vector<std::string_view> files,
                                                       const discovery::ReadFile& read,
                                                       const std::string& namespace_name,
-                                                      const RunRenders& run, RenderedFiles& made);
+                                                      const RunRenders& run,
+                                                      RenderedFiles& rendered_files);
 
-// Moves all that `run` says about rendered texts to the user's files, and removes its edits.
-void map_findings_to_sources(const RenderedFiles& texts, const discovery::ReadFile& read,
+// Rewrites the locations in `run` that refer to rendered output, so that they refer to the user's
+// files. Also removes all edits from `run`.
+void map_findings_to_sources(const RenderedFiles& rendered_files, const discovery::ReadFile& read,
                              CheckRun& run);
 
 }  // namespace tempo_admission::check

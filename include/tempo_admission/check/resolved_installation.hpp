@@ -1,5 +1,5 @@
-// Whole installations with their setups, for what needs all files of one Tempo at once: the limits
-// of its tenants, and the comparison of two states.
+// Installations together with their `Setup`. They serve the features that need all files of an
+// installation at once, such as computing tenant limits and comparing two states.
 #pragma once
 
 #include <cstdint>
@@ -22,68 +22,79 @@
 
 namespace tempo_admission::check {
 
-// Where a text of a setup is written.
+// Describes where one of the files in a `Setup` comes from.
 struct TextSource {
-  std::string key = {};  // or the file's name; empty if a chart or the operator makes the text
-  // The files that the text's origin leads to, by the number of lines before each.
+  // The ConfigMap key or the file's name. Empty if a chart or the operator generates the file.
+  std::string key = {};
+  // The user's files that positions map to. Positions count lines as if these files were
+  // concatenated, and the key is the number of lines that precede a file.
   std::map<std::uint32_t, std::string> files = {};
-  std::string object = {};  // the JSON of the ConfigMap that holds the text, or stands for it
+  // The JSON of the ConfigMap that holds the file, or of a placeholder ConfigMap.
+  std::string object = {};
   policy::Holder holder = {};
-  std::string config_map = {};  // of limits of tempo-tenants, unless a release of Tempo has them
+  // For limits from the tempo-tenants chart, the name of their ConfigMap. Empty if they are part of
+  // a Tempo release.
+  std::string config_map = {};
 
-  // Without a file and a line if the user did not write what is at this position of the text.
+  // Returns the location in the user's files of a position in `text`. If the user did not write
+  // that part of `text`, the result has an empty file name and line 0.
   [[nodiscard]] Place place_of(const policy::Text& text, Position position) const;
 };
 
-// An installation, or the part of it that some files show. Several whole texts for tempo.yaml are
-// alternatives, one for each release that its chart may be. Without a text for the tenants, they
-// are not known.
+// An installation, or the part of it that some of the files describe. If the setup has several
+// complete tempo.yaml files, they are alternatives, one for each possible chart version. If it has
+// no overrides file, the tenants are unknown.
 struct ResolvedInstallation {
   discovery::Installation installation;
   policy::Setup setup = {.gaps = installation.gaps};
-  std::vector<TextSource> sources = {};  // one for each text of the setup
+  std::vector<TextSource> sources = {};  // parallel to setup.texts
 
   void add(policy::Text text, TextSource source);
-  // As TextSource::place_of(), for one of the setup's texts.
+  // Calls TextSource::place_of() for `text`, which must be an element of `setup.texts`.
   [[nodiscard]] Place place_of(const policy::Text& text, Position position) const {
     return sources[setup.index_of_text(text)].place_of(text, position);
   }
-  // The name of their ConfigMap if these are only the limits of a release of tempo-tenants.
+  // If this installation consists only of the limits of a tempo-tenants release, returns the name
+  // of their ConfigMap. Otherwise returns "".
   [[nodiscard]] std::string config_map() const {
     return sources.size() == 1 ? sources.front().config_map : "";
   }
-  // The object that holds its file of this format; empty if it has no such file.
+  // Returns the object that holds the file of this format, or an empty object if there is no such
+  // file.
   [[nodiscard]] kube::PlannedObject holder_object(policy::TextFormat format) const;
-  // The namespace that Tempo runs in; empty if nothing says it.
+  // Returns the namespace that Tempo runs in, or "" if it is unknown.
   [[nodiscard]] std::string namespace_name() const;
-  // What makes its files: a chart's name, or the kind of the operator's resource; may be empty.
+  // Returns the name of the chart, or the kind of the operator resource, that generates the files.
+  // Returns "" if there is neither.
   [[nodiscard]] std::string_view writer() const;
 };
 
-// Its setup, with the version that the first rule for its tempo.yaml chooses.
+// Returns the installation's setup with the Tempo version filled in. The first policy rule that
+// applies to its tempo.yaml chooses the version.
 [[nodiscard]] policy::Setup setup_with_version(const policy::Policy& policy,
                                                const policy::Terms& terms,
-                                               const ResolvedInstallation& one);
+                                               const ResolvedInstallation& resolved);
 
 struct ResolvedInstallations {
   std::vector<ResolvedInstallation> tempos;
-  // Declarations of tenants do not say which Tempo they are for.
+  // Declared-tenants files. They are kept separately because they do not specify an installation.
   std::vector<ResolvedInstallation> declarations;
 };
 
-// What can be read of a declaration; nothing of null.
+// Returns the readable objects of a declared-tenants file, or none if `declaration` is null.
 [[nodiscard]] tempo::DeclaredObjects declared_objects(const ResolvedInstallation* declaration);
 
-// The tenants for which tokens are declared at the gateway of this Tempo, also inactive ones.
+// Returns the tenants that are declared for this installation's gateway, including inactive ones.
 [[nodiscard]] std::map<std::string, tempo::DeclaredObjects::Tenant> declared_tenants(
-    const ResolvedInstallation& one, const ResolvedInstallations& all);
+    const ResolvedInstallation& resolved, const ResolvedInstallations& installations);
 
-// The path from which a tempo.yaml reads its tenants: empty for none, and nullopt if the
-// environment decides. The flag of one of the containers wins over the file.
+// Returns the path of the overrides file that the tempo.yaml `config` refers to. Returns "" if it
+// has none, and nullopt if the path depends on the environment. A container's flag takes precedence
+// over tempo.yaml.
 [[nodiscard]] std::optional<std::string> overrides_file_path(
     std::string_view config, bool expands_env, std::span<const TempoContainer> containers);
 
-// Joins the parts of each installation. The survey has said which files belong together.
+// Merges the parts that belong to the same installation, as determined by discovery.
 [[nodiscard]] ResolvedInstallations join_parts(const policy::Policy& policy,
                                                const policy::Terms& terms,
                                                std::vector<ResolvedInstallation> parts);

@@ -1,4 +1,5 @@
-// What a check finds, with places in the user's files. Knows nothing of output formats.
+// The results of a check, with locations in the user's files. They are independent of the output
+// format.
 #pragma once
 
 #include <algorithm>
@@ -28,8 +29,8 @@
 
 namespace tempo_admission::check {
 
-// A line as it may be shown; empty if it must not be. Copies share it: many findings can be on one
-// line, and a line can be as long as the file.
+// A source line to show with a finding. It is empty if the line must not be shown. Copies share the
+// string, because one line can have many findings and can be as long as the whole file.
 class Excerpt {
  public:
   Excerpt() = default;
@@ -44,43 +45,50 @@ class Excerpt {
   std::shared_ptr<const std::string> line_;
 };
 
-// What --fix does about a finding. commented_out: Tempo loads the file, without the setting.
+// What --fix does about a finding. `commented_out` means that the setting is commented out so that
+// Tempo can load the file.
 enum class FixOutcome : std::uint8_t { left, fixed, commented_out };
 
 struct ReportedFinding {
   policy::Finding finding;
   std::optional<Position> in_file = {};  // position in the file; nullopt if it cannot be mapped
   Excerpt excerpt = {};                  // the finding's line
-  // Of each edit of the finding: the same in the file; nullopt if it cannot be mapped.
+  // The finding's edits, mapped to positions in the file. An edit that cannot be mapped is nullopt.
   std::vector<std::optional<Edit>> edits_in_file = {};
-  std::string file = {};  // of these positions; empty: the file of the result
-  // Of the key whose value the finding is about: the next best place if in_file is unknown.
+  // The file that the positions refer to. If empty, it is the file of the `CheckResult`.
+  std::string file = {};
+  // The position of the key whose value the finding is about. It is the fallback for `in_file`.
   std::optional<Position> key_in_file = {};
-  // Where several installations share its file: the places of those that have it.
+  // If several installations share the file, the locations of the ones that have this finding.
   std::vector<std::string> installations = {};
-  std::vector<std::string> tenants = {};  // whose retention a loss is about; "*": all others
-  std::string written_path = {};  // for people, where a chart has made the finding's path of
-                                  // another Only `check --upgrade` sets these.
+  // For a finding about lost traces, the affected tenants. "*" means all unlisted tenants.
+  std::vector<std::string> tenants = {};
+  // The finding's path as the user wrote it, if a chart or the operator renders it as another path.
+  std::string written_path = {};
+  // Only `check --upgrade` sets `after_fix` and `is_new`.
   FixOutcome after_fix = FixOutcome::left;
-  bool is_new = false;  // the Tempo that runs now does not have this finding
-  // It would stop Tempo, but what is not known of the installation may remove it.
+  bool is_new = false;  // the currently running version does not have this finding
+  // If a finding is downgraded because its installation is only partly known, these three record
+  // its original effect.
   bool may_stop_tempo = false;
-  bool may_be_rejected = false;  // the same for a finding by which Tempo does not load the file
-  bool may_be_outage = false;    // It would be an outage if all of the installation were known.
-  // In a scan: its rule enforces, and only the ratchet has lowered the finding's mode.
+  bool may_be_rejected = false;  // Tempo would refuse to load the file
+  bool may_be_outage = false;
+  // Set by a scan if the finding's rule is enforced, and only the ratchet lets the finding pass.
   bool is_tolerated = false;
-  bool is_covered_by_another = false;  // For people, one finding speaks for its whole release.
+  // True if reports for people omit this finding, because another one covers the whole release.
+  bool is_covered_by_another = false;
 
-  // False if it has no edits, or if they cannot be written in the file.
+  // Returns true if the finding has edits, and all of them can be applied to the file.
   [[nodiscard]] bool is_fixable() const {
     return !edits_in_file.empty() &&
            std::ranges::all_of(edits_in_file, [](const auto& edit) { return edit.has_value(); });
   }
-  // The best known place in the file; nullopt: only the object's is.
+  // Returns the best known position in the file, or nullopt if only the object's line is known.
   [[nodiscard]] std::optional<Position> place() const { return in_file ? in_file : key_in_file; }
 };
 
-// True if the edits must not be in a report; --fix applies them all the same.
+// Returns true if the edits may contain credentials, so that a report must not show them. --fix
+// still applies them.
 [[nodiscard]] inline bool shows_secrets(const std::vector<Edit>& edits) {
   return std::any_of(edits.begin(), edits.end(), [](const Edit& edit) {
     const bool has_url = edit.replacement.find("://") != std::string::npos;
@@ -88,23 +96,25 @@ struct ReportedFinding {
   });
 }
 
-// A finding that the policy has turned off.
+// A finding that the policy suppresses.
 struct SuppressedReport {
   ReportedFinding reported;
   std::string reason;
 };
 
-// Why the enforcing webhook refuses the next edit of a stored object, unless the edit corrects it.
+// A reason why the enforcing webhook would refuse the next edit of a stored object, unless that
+// edit fixes the problem.
 struct BlockedEdit {
-  std::string tenant;  // Only edits of this tenant are refused. Empty: every edit of the file is.
+  // The tenant whose edits are refused. If empty, every edit of the file is refused.
+  std::string tenant;
   Diagnostic reason;
 };
 
-// What the user wrote. The last two are judged in a ConfigMap that exists nowhere, and `name` is
-// the key of a part.
+// The form of the user's input. A `file` or `part_of_file` is checked inside a placeholder
+// ConfigMap. For `part_of_file`, the result's `name` is the key of that part.
 enum class Written : std::uint8_t { object, file, part_of_file };
 
-// One object that a rule selects, or that an API server would refuse.
+// The result for one object that a rule selects, or that an API server would refuse.
 struct CheckResult {
   std::string file;
   std::uint32_t line = 1;  // where the object starts
@@ -112,35 +122,43 @@ struct CheckResult {
   std::string namespace_name;
   std::string name;  // or generateName
   std::vector<kube::PatchOp> patch;
-  std::vector<Edit> patch_edits = {};  // the patch in the file; empty if it cannot be written there
+  // `patch` as edits of the file. Empty if the patch cannot be written there.
+  std::vector<Edit> patch_edits = {};
   std::optional<bool> tempo_accepts;
   std::optional<bool> tempo_runs;
-  std::string tempo_version;  // empty: no overrides file was judged
+  std::string tempo_version;  // empty if none of Tempo's files was checked
   policy::VersionSource tempo_version_from = policy::VersionSource::fallback;
-  // What runs now, for `check --upgrade`; nullopt for objects without Tempo's files.
+  // For `check --upgrade`, the version that runs now. It is nullopt for objects without Tempo's
+  // files.
   std::optional<tempo::Version> upgraded_from = {};
-  std::string older_release = {};    // "2.3", if `upgraded_from` only stands in for it
-  tempo::VersionSet loaded_by = {};  // if the version is unknown: those known to load the files
+  // The real version, such as "2.3", if it is unsupported and `upgraded_from` only approximates it.
+  std::string older_release = {};
+  // If Tempo's version is unknown, the versions that are known to load the files.
+  tempo::VersionSet loaded_by = {};
   std::vector<ReportedFinding> findings;
-  std::vector<std::string> keys = {};  // of a ConfigMap: those that rules judge
-  std::map<policy::TextFormat, std::string> mounted_keys = {};  // and that a container reads
-  std::vector<SuppressedReport> suppressed = {};                // at most 100 of each rule
-  std::size_t suppressed_count = 0;                             // all of them
+  std::vector<std::string> keys = {};  // the ConfigMap keys that rules check
+  std::map<policy::TextFormat, std::string> mounted_keys = {};  // the keys that containers read
+  std::vector<SuppressedReport> suppressed = {};                // at most 100 for each rule
+  std::size_t suppressed_count = 0;                             // includes those beyond that limit
   Written written = Written::object;
-  bool is_preview = false;    // the result is that of a corrected text which was not saved
-  bool is_partial = false;    // there is no verdict, because its installation lacks something
-  bool is_unguarded = false;  // of a stored object: no rule applies to an edit of it, or of a file
-  bool lacks_tempo_labels = false;  // of a stored Service, which `scan --annotate` then skips
-  bool is_upgraded = false;         // it runs the Tempo that an upgrade leads to, or a newer one
-  std::string installation = {};    // the place of the nearest one that it belongs to; may be empty
-  // `tempo_version` with its patch, if a flag or the policy has decided it; otherwise empty.
+  bool is_preview = false;  // the result describes a fixed file that was not saved
+  bool is_partial = false;  // there is no verdict, because the installation is only partly known
+  // Set by a scan if no rule applies to an edit of the object, or of one of its files.
+  bool is_unguarded = false;
+  bool lacks_tempo_labels = false;  // set by a scan; `scan --annotate` skips such a Service
+  bool is_upgraded = false;         // already runs the upgrade's target version or a newer one
+  // The location of the nearest installation that the object belongs to. It may be empty.
+  std::string installation = {};
+  // The full Tempo version, including the patch number, if a flag or the policy chose it. Otherwise
+  // empty.
   std::string judged_as = {};
-  // The file that a chart or the operator makes of this part of a file; otherwise empty.
+  // The name of the file that a chart or the operator generates from this input, if any.
   std::string becomes = {};
-  // An error of its own is listed once, under another result that reads the same lines.
+  // True if an error that denies this object was removed from `findings` as a duplicate, because
+  // another result for the same lines already lists it.
   bool has_denial_listed_elsewhere = false;
-  std::vector<BlockedEdit> blocked_edits = {};  // of a stored object
-  // The same for the rules and limits that the policy itself holds in a lower mode.
+  std::vector<BlockedEdit> blocked_edits = {};  // set only by a scan
+  // Like `blocked_edits`, but for the rules and limits that the policy sets to a lower mode.
   std::vector<BlockedEdit> audited_edits = {};
 
   [[nodiscard]] bool allowed() const {
@@ -149,81 +167,83 @@ struct CheckResult {
   }
 };
 
-// True if --fix tries the finding's edits. Whoever reads a Secret by accident should not find it
-// changed.
+// Returns true if --fix tries the finding's edits. It never edits a Secret, because the user may
+// have passed one in by accident.
 [[nodiscard]] inline bool has_fix(const CheckResult& result, const ReportedFinding& reported) {
   return reported.is_fixable() && result.kind != "Secret";
 }
 
 [[nodiscard]] bool keeps_tempo_from_starting(const Diagnostic& problem);
-// The same for a finding that no doubt has lowered to a warning.
-[[nodiscard]] bool prevents_restart(const ReportedFinding& found);
-// True for a probe of the kubelet that cannot succeed.
+// Returns true if the finding keeps Tempo from starting and has not been downgraded to a warning.
+[[nodiscard]] bool prevents_restart(const ReportedFinding& reported);
+// Returns true for a finding about a kubelet probe that cannot succeed.
 [[nodiscard]] bool is_failing_probe(const Diagnostic& problem);
-// True if either of these two holds.
-[[nodiscard]] bool fails_new_pods(const ReportedFinding& found);
-// Returns true for a warning which says that no new pod becomes ready. It covers more cases than
-// is_failing_probe(), and those do not affect whether a namespace is ready to be enforced.
+// Returns true if prevents_restart() or is_failing_probe() holds.
+[[nodiscard]] bool fails_new_pods(const ReportedFinding& reported);
+// Returns true for a warning that new pods will not become ready. This covers more cases than
+// is_failing_probe(), but the extra cases do not affect whether a namespace is ready for enforcing.
 [[nodiscard]] bool is_outage_of_new_pods(const Diagnostic& problem);
 
-// "KIND/NAME" of a CheckResult or a NotJudgedObject.
+// Returns "KIND/NAME" for a CheckResult or a NotJudgedObject.
 [[nodiscard]] std::string name_in_namespace(const auto& object) {
   return object.kind + '/' + object.name;
 }
 
-// The annotations that a patch adds, by their keys.
+// Returns the annotations that a patch adds.
 [[nodiscard]] std::map<std::string, std::string> annotations_in(
     const std::vector<kube::PatchOp>& patch);
 
-// True if Tempo is known to load the object's files, a finding says why it does not, or an upgrade
-// leaves them alone.
+// Returns true if Tempo is known to load the object's files, if a finding explains why it does not,
+// or if the object is already upgraded.
 [[nodiscard]] bool has_tempo_verdict(const CheckResult& result);
 
-// Visits the suppressed findings too.
+// Calls `visit` for each finding of the result, including the suppressed ones.
 void for_each_finding(CheckResult& result, const auto& visit) {
-  for (ReportedFinding& found : result.findings) visit(found);
-  for (SuppressedReport& one : result.suppressed) visit(one.reported);
+  for (ReportedFinding& reported : result.findings) visit(reported);
+  for (SuppressedReport& suppressed : result.suppressed) visit(suppressed.reported);
 }
 
-// The file that the finding's positions are in.
+// Returns the file that the finding's positions refer to.
 [[nodiscard]] inline const std::string& file_of(const CheckResult& result,
                                                 const ReportedFinding& reported) {
   return reported.file.empty() ? result.file : reported.file;
 }
 
-// What looks like Tempo's, and no rule judges.
+// An object or file that seems to belong to Tempo, but that no rule checks.
 struct NotJudgedObject {
   std::string file;
   std::uint32_t line = 1;  // where the object starts
   std::string kind;
   std::string namespace_name;
   std::string name;  // or generateName
-  std::string key;   // of a ConfigMap; empty: the whole object
+  std::string key;   // a ConfigMap key, or empty for the whole object
   std::string reason;
   Written written = Written::object;
-  std::string installation = {};  // the place of the one that it makes partial; may be empty
-  bool lacks_rule = false;        // it would be judged if a rule selected it
-  std::string hint = {};          // as of a finding
+  // The location of the installation that is only partly known because of this. It may be empty.
+  std::string installation = {};
+  bool lacks_rule = false;  // it would be checked if a rule selected it
+  std::string hint = {};    // advice for the user
 };
 
-// A Service of Tempo that no rule selects. That is no finding, and no gap.
+// A Tempo Service that no rule selects. It is listed for information, and is neither a finding nor
+// a gap.
 struct UnselectedService {
   std::string file;
   std::uint32_t line = 1;  // where the object starts
   std::string namespace_name;
   std::string name;  // or generateName
   std::string reason;
-  std::string hint = {};  // as of a finding
+  std::string hint = {};  // advice for the user
 };
 
-// What a search in directories left out.
+// Counts the files that a directory search skipped.
 struct SkippedFiles {
-  std::size_t hidden = 0;                          // and directories
-  std::size_t links = 0;                           // symbolic ones
-  std::size_t excluded = 0;                        // by the user
-  std::size_t other = 0;                           // neither YAML nor JSON, by name
-  std::size_t no_object = 0;                       // YAML or JSON without anything of Tempo's
-  std::map<std::string, std::string> unread = {};  // why each of these files cannot be read
+  std::size_t hidden = 0;                          // hidden files and directories
+  std::size_t links = 0;                           // symbolic links
+  std::size_t excluded = 0;                        // excluded by the user
+  std::size_t other = 0;                           // the name is not that of a YAML or JSON file
+  std::size_t no_object = 0;                       // YAML or JSON that is unrelated to Tempo
+  std::map<std::string, std::string> unread = {};  // the error for each unreadable file
 
   [[nodiscard]] std::size_t all() const { return hidden + links + excluded + other + no_object; }
   friend bool operator==(const SkippedFiles&, const SkippedFiles&) = default;
@@ -234,37 +254,41 @@ struct ListedInstallation {
   Place place;
   discovery::Tool tool = discovery::Tool::manifests;
   helm::ChartVersion chart = {};
-  std::string tempo_version = {};  // empty: not known
-  bool is_complete = true;         // otherwise the report lists what it lacks as not judged
+  std::string tempo_version = {};  // empty if unknown
+  bool is_complete = true;         // if false, `CheckReport::not_judged` lists the missing parts
   bool is_unpinned = false;        // its image has the tag `latest`, or none
-  std::string name = {};           // in a scan: of its Helm release, or else of its workload
+  std::string name = {};  // Set by a scan: the name of the Helm release, or else of the workload.
 };
 
 struct CheckReport {
   std::size_t files = 0;
-  std::size_t objects = 0;  // read, whether or not a rule selects them
+  std::size_t objects = 0;  // all objects that were read, whether or not a rule selects them
   std::vector<CheckResult> results;
   std::vector<NotJudgedObject> not_judged = {};
   SkippedFiles skipped = {};
   std::vector<ListedInstallation> installations = {};
-  std::optional<std::size_t> old = {};  // findings that --base has left out; of the last part
+  // The number of findings that --base omitted because the base has them too. If a report is
+  // produced in parts, the count in the last part is the total.
+  std::optional<std::size_t> old = {};
   std::vector<UnselectedService> unselected = {};
-  // If the only object is a Service: a sentence for each of the user's rules that misses it.
+  // If the input is a single Service, this explains for each of the user's rules that does not
+  // select it why not.
   std::vector<std::string> missed_rules = {};
 };
 
-// The Services of a release are known only when its chart has been applied.
+// The Services of each Helm release. They are known only after its values have been resolved.
 using ServicesByRelease = std::map<const discovery::Installation*, discovery::ExposedServices>;
 
-// All that a check of some texts gives.
+// Everything that one call of the checker returns.
 struct CheckRun {
   CheckReport report;
   std::vector<Endpoint> endpoints;
-  std::vector<std::string> failures;             // "FILE: why it could not be judged"
-  std::vector<std::string> notes;                // what was assumed about the texts
-  std::vector<std::string> fix_notes;            // what fix_all() corrected, and what it left
-  std::vector<ResolvedInstallation> parts = {};  // of the installations, if they were asked for
-  ServicesByRelease exposed_services = {};       // of the releases among the options' installations
+  std::vector<std::string> failures;   // "FILE: why it could not be judged"
+  std::vector<std::string> notes;      // assumptions that were made about the input
+  std::vector<std::string> fix_notes;  // what fix_all() fixed, and what it could not fix
+  // The parts of the installations, if `CheckOptions::include_installation_parts` is set.
+  std::vector<ResolvedInstallation> parts = {};
+  ServicesByRelease exposed_services = {};  // for the releases in CheckOptions::installations
 };
 
 struct Summary {
@@ -276,13 +300,13 @@ struct Summary {
   std::size_t patched = 0;
   std::size_t errors = 0;
   std::size_t warnings = 0;
-  std::size_t losses = 0;  // findings about lost traces, among those two
+  std::size_t losses = 0;  // the errors and warnings that are about lost traces
   std::size_t suppressed = 0;
   std::size_t not_judged = 0;
   SkippedFiles skipped = {};
-  bool is_cut = false;             // not all findings were looked for: there may be more
+  bool is_cut = false;             // checking stopped early, so there may be more findings
   std::size_t tempo_verdicts = 0;  // results with has_tempo_verdict()
-  bool is_preview = false;         // as for one of its results
+  bool is_preview = false;         // at least one result is a preview
   std::optional<std::size_t> old = {};
 
   Summary& operator+=(const CheckReport& report);

@@ -1,5 +1,5 @@
-// Judges the objects that a cluster stores. They are handed in one by one, and only Tempo's are
-// kept. Knows nothing of HTTP.
+// Checks the objects that are stored in a cluster, for `scan`. The caller fetches them and adds
+// them one by one, and only those related to Tempo are kept.
 #pragma once
 
 #include <array>
@@ -41,7 +41,8 @@ struct StoredKind {
   std::string_view kind;
   std::string_view resource;
   std::string_view version = "v1";
-  std::string_view granted_by = {};  // the chart's value, if a scan is complete without the kind
+  // For an optional kind, the Helm value that allows the scanner to list it. Otherwise empty.
+  std::string_view granted_by = {};
 
   [[nodiscard]] std::string api_version() const {
     return (group.empty() ? "" : std::string(group) + '/') + std::string(version);
@@ -51,7 +52,8 @@ struct StoredKind {
   [[nodiscard]] bool is_optional() const { return !granted_by.empty(); }
 };
 
-// Objects must be handed in in this order: earlier kinds say which of the later ones are Tempo's.
+// The kinds that a scan lists. Objects must be added in this order, because objects of the earlier
+// kinds determine which later objects belong to Tempo.
 inline constexpr std::array stored_kinds = {
     StoredKind{"", "Namespace", "namespaces"},  // needed only for the webhook's namespaceSelector
     StoredKind{"apps", "Deployment", "deployments"},
@@ -68,12 +70,14 @@ inline constexpr std::array stored_kinds = {
                "scan.operator"},
 };
 
-// How the webhook is installed, beside its policy.
+// The settings of the installed webhook, other than its policy.
 struct InstalledWebhook {
   kube::LabelSelector namespaces, objects;
-  std::optional<policy::Mode> mode;  // its --mode, which changes no finding; nullopt: not known
-  bool annotates = false;            // the scan has it patch the Services that lack annotations
-  // It is sent workloads and reads their ConfigMaps, or is not known to do less.
+  // The webhook's --mode, or nullopt if unknown. It does not change which findings there are.
+  std::optional<policy::Mode> mode;
+  // True if the scan should make the webhook patch the Services that lack annotations.
+  bool annotates = false;
+  // False if the webhook is known not to receive workloads, or not to read their ConfigMaps.
   bool checks_workloads = true;
 };
 
@@ -83,35 +87,36 @@ struct ObjectReference {
   std::string release = {};  // the label app.kubernetes.io/instance
 };
 
-// Whose next edit is refused.
+// The objects and tenants whose next edit the webhook would refuse.
 struct RefusedEdits {
-  std::set<std::string> objects = {};  // whatever the edit is about
+  std::set<std::string> objects = {};  // every edit of these objects is refused
   std::set<std::string> tenants = {};
 
   [[nodiscard]] bool empty() const { return objects.empty() && tenants.empty(); }
 };
 
-// What enforcing would mean for one namespace. Objects are named as "KIND/NAME".
+// Describes what would happen in one namespace if the policy were enforced. Objects are listed as
+// "KIND/NAME".
 struct NamespaceReadiness {
-  policy::Mode mode = policy::Mode::off;  // the strictest that applies now
+  policy::Mode mode = policy::Mode::off;  // the strictest mode that applies now
   RefusedEdits blocked = {};
-  RefusedEdits audited = {};  // once the rules and limits in a lower mode are enforced too
+  RefusedEdits audited = {};  // also refused if the rules and limits in lower modes are enforced
   std::set<std::string> patched = {};
   std::set<std::string> unguarded = {};
-  std::set<std::string> unread_secrets = {};  // that a rule guards
+  std::set<std::string> unread_secrets = {};  // Secrets that a rule guards but a scan cannot read
   std::set<std::string> wrongly_scraped = {};
   std::size_t errors = 0;
-  bool is_cut = false;            // a search ended early, so there may be more errors
-  bool cannot_restart = false;    // one of those errors keeps Tempo's next pod from starting
-  bool is_exempt = false;         // the policy leaves the namespace alone
-  bool is_complete = false;       // the scan has listed and judged everything
-  bool has_other_policy = false;  // in the installed webhook
+  bool is_cut = false;            // checking stopped early, so there may be more errors
+  bool cannot_restart = false;    // a finding keeps new Tempo pods from starting
+  bool is_exempt = false;         // the policy exempts the namespace
+  bool is_complete = false;       // the scan listed and checked everything
+  bool has_other_policy = false;  // the installed webhook uses a different policy
   bool runs_webhook = false;      // The webhook runs here, and never checks its own namespace.
-  bool has_unsent_rule = false;   // whose objects here the API server does not send
-  bool is_webhook_unresponsive = false;  // the webhook is known not to answer
+  bool has_unsent_rule = false;   // the API server does not send some objects that a rule selects
+  bool is_webhook_unresponsive = false;
 };
 
-// The policy of a scan, beside that of the installed webhook.
+// The policy that a scan used, and how it compares with the policy of the installed webhook.
 struct UsedPolicy {
   enum class Installed : std::uint8_t { unknown, none, same, differs };
 
@@ -119,7 +124,8 @@ struct UsedPolicy {
   std::vector<std::string> effects;
   Installed installed = Installed::unknown;
   std::string why_unknown;
-  // For each installed rule whose objects the API server does not send: its name, and why not.
+  // Lists each installed rule whose objects the API server does not send to the webhook, with the
+  // reason.
   std::vector<std::string> unsent;
 };
 
@@ -129,23 +135,24 @@ struct UnannotatedService {
   std::map<std::string, std::string> annotations = {};
 };
 
-// The file of a result is "NAMESPACE/KIND/NAME", and that of a finding in a ConfigMap ends with
-// "/KEY".
+// The results of a scan. A result's `file` is "NAMESPACE/KIND/NAME". For a finding inside a
+// ConfigMap, "/KEY" is appended.
 struct StoredReport {
   CheckReport report;
   UsedPolicy policy;
-  std::map<std::string, ObjectReference> references;  // by the file of a result
-  std::vector<std::string> failures;                  // why an object could not be judged
-  std::vector<ResolvedInstallation> parts;   // of the installations, if the options ask for them
-  std::vector<ResolvedInstallation> tempos;  // whole, of the namespaces that are judged
-  std::map<std::string, NamespaceReadiness> namespaces;  // those with something of Tempo's
-  std::vector<UnannotatedService> to_annotate;           // empty unless the webhook annotates
-  std::set<std::string> unlisted_kinds;                  // the scan is complete without them
-  std::vector<policy::Reach> reach;                      // of the user's own rules and limits
-  std::vector<policy::PolicyException> suppressions;     // those in use
+  std::map<std::string, ObjectReference> references;  // by CheckResult::file
+  std::vector<std::string> failures;                  // why objects could not be checked
+  // The parts of the installations, if `CheckOptions::include_installation_parts` is set.
+  std::vector<ResolvedInstallation> parts;
+  std::vector<ResolvedInstallation> tempos;  // the whole installations in the checked namespaces
+  std::map<std::string, NamespaceReadiness> namespaces;  // only namespaces with Tempo objects
+  std::vector<UnannotatedService> to_annotate;  // empty unless InstalledWebhook::annotates is set
+  std::set<std::string> unlisted_kinds;         // optional kinds that were skipped
+  std::vector<policy::Reach> reach;  // how many objects each of the user's rules and limits covers
+  std::vector<policy::PolicyException> suppressions;  // the suppressions that were used
 };
 
-// How the webhook decides on a resource of tempo-operator.
+// The webhook's decision function for a TempoStack or TempoMonolithic.
 using OperatorResourceDecider = policy::Decision (*)(const policy::Policy&,
                                                      const policy::Question&);
 
@@ -160,19 +167,21 @@ class StoredObjects {
     options_.tempo.is_stored = true;
   }
 
-  // `json` is an item of a list, which need not say its kind. An object that is handed in twice is
-  // judged once. Error: it is not valid JSON.
+  // Adds one item of a list response, which may lack the field `kind`. An object that is added
+  // twice is checked once. Fails if `json` is not valid JSON.
   [[nodiscard]] Result<void> add(const StoredKind& kind, std::string_view json);
 
-  // Objects of the network matter only beside tokens for the gateway.
+  // Returns true if any namespace declares gateway tokens. NetworkPolicies and Ingresses need to be
+  // listed only in that case.
   [[nodiscard]] bool has_tokens() const { return !namespaces_with_tokens_.empty(); }
 
-  // Says that the scan may not list a kind that it can do without.
+  // Records that the scan is not allowed to list an optional kind.
   void skip(const StoredKind& kind) { stored_.unlisted_kinds.emplace(kind.kind); }
 
-  // Judges what was kept as check_all() or plan_upgrade() does, but an object is denied only if the
-  // webhook would deny an edit. A Service that lacks annotations has a finding: nothing adds them
-  // until it is written. With `failures`, which say what was not listed, no file counts as missing.
+  // Checks the added objects like check_all() or plan_upgrade(), except that an object is denied
+  // only if the webhook would deny an edit of it. A Service that lacks annotations gets a finding,
+  // because nothing adds them until its next write. `failures` describes the lists that could not
+  // be fetched. If there are any, no file is reported as missing.
   [[nodiscard]] StoredReport judge(std::vector<std::string> failures) &&;
 
  private:
@@ -182,24 +191,25 @@ class StoredObjects {
     std::string manifest;
     ObjectReference reference;
     const StoredKind* kind = nullptr;  // one of stored_kinds
-    bool is_sent = true;               // by the selectors of the webhook
+    bool is_sent = true;               // the webhook's selectors match the object
     bool has_team_limits = false;
-    std::string service_labels = {};              // as JSON; empty for other kinds
-    std::string pod_labels = {};                  // the same of a workload's pods
-    std::optional<policy::Finding> missing = {};  // the annotations that a Service lacks
+    std::string service_labels = {};  // a Service's labels as JSON; empty for other kinds
+    std::string pod_labels = {};      // a workload's pod labels as JSON; empty for other kinds
+    std::optional<policy::Finding> unannotated = {};  // the annotations that a Service lacks
     std::vector<policy::Finding> different_values = {};
     std::optional<policy::Finding> leftovers = {};
-    std::optional<Diagnostic> unguarded = {};  // of a workload
+    std::optional<Diagnostic> unguarded = {};  // set only for a workload
     std::optional<UnselectedService> unlabelled = {};
-    std::string json_with_managed_fields =
-        {};  // the JSON of a Service, which shows who wrote its annotations
-    // The last update of each key of a ConfigMap, and the last write of a workload's pod template.
-    std::map<std::string, std::chrono::sys_seconds> updated = {};
+    // The original JSON of a Service. Its managedFields show who wrote each annotation.
+    std::string original_json = {};
+    // When each key of a ConfigMap was last updated.
+    std::map<std::string, std::chrono::sys_seconds> key_update_times = {};
+    // When a workload's pod template was last written.
     std::optional<std::chrono::sys_seconds> last_rollout = {};
     bool has_chart_checksum = false;
-    bool is_rollout_complete = false;  // as kube::is_rollout_complete()
+    bool is_rollout_complete = false;  // the result of kube::is_rollout_complete()
   };
-  using ObjectsByFile = std::map<std::string, TrackedObject>;  // by file
+  using ObjectsByFile = std::map<std::string, TrackedObject>;
 
   void add_workload(const IncomingObject& item);
   void add_config_map(const IncomingObject& item);
@@ -208,27 +218,28 @@ class StoredObjects {
   void add_monitor(const IncomingObject& item);
   void add_operator_resource(const IncomingObject& item);
   TrackedObject& track(const IncomingObject& item, std::string_view namespace_name);
-  // True if the selector matches these labels of an object that is kept for the namespace.
+  // Returns true if the selector matches any tracked object in the namespace. `labels` chooses
+  // which of an object's labels are compared.
   [[nodiscard]] bool selects_tracked_object(const kube::LabelSelector& selector,
                                             std::string TrackedObject::* labels,
                                             std::string_view namespace_name) const;
   [[nodiscard]] policy::Question build_question(const IncomingObject& item) const;
   void record_unjudged_config_map(const IncomingObject& item);
-  void report_on_object(const Place& place, Diagnostic what, ObjectsByFile& objects,
+  void report_on_object(const Place& place, Diagnostic problem, ObjectsByFile& objects,
                         std::vector<std::string> keys_to_remove = {});
-  void report_unread_retention(const discovery::Installation& one, ObjectsByFile& objects);
+  void report_unread_retention(const discovery::Installation& tempo, ObjectsByFile& objects);
   void discount_outages_if_pods_ready(const discovery::Installation& tempo, ObjectsByFile& objects);
   [[nodiscard]] bool cannot_restart(const discovery::Installation& tempo,
                                     std::size_t first_result) const;
-  void report_not_restarted(const discovery::Installation& one, ObjectsByFile& objects);
+  void report_not_restarted(const discovery::Installation& tempo, ObjectsByFile& objects);
   void report_sub_path_overrides(const discovery::Installation& tempo, ObjectsByFile& objects);
   [[nodiscard]] bool is_guarded_secret(const NotJudgedObject& file,
                                        const TrackedObject& workload) const;
   void record_unjudged_file(const NotJudgedObject& file);
-  void report_gaps(const discovery::Installation& one, ObjectsByFile& objects);
+  void report_gaps(const discovery::Installation& tempo, ObjectsByFile& objects);
   void report_missing_file(const Gap& gap, ObjectsByFile& objects);
   void report_deferred_findings(ObjectsByFile& objects);
-  // True if the selectors of the webhook let the request through to it.
+  // Returns true if the webhook's namespaceSelector and objectSelector match the request.
   [[nodiscard]] bool passes_selectors(const kube::AdmissionRequest& request) const;
   void report_unguarded_files(const kube::AdmissionRequest& update, bool is_sent,
                               CheckResult& result) const;
@@ -245,7 +256,8 @@ class StoredObjects {
   void summarize_policy_use();
   void list_installation(const discovery::Installation& tempo, const ObjectsByFile& objects);
   void judge_namespace(ObjectsByFile& objects);
-  void judge_provisioning(const ResolvedInstallations& all, ObjectsByFile& objects);
+  void judge_provisioning(const ResolvedInstallations& installations, ObjectsByFile& objects);
+  // Checks the links between installations. A finding goes to the object that has the address.
   void judge_neighbours();
   void merge_check_run(CheckRun run, ObjectsByFile& objects);
 
@@ -253,15 +265,16 @@ class StoredObjects {
   CheckOptions options_;
   InstalledWebhook webhook_;
   OperatorResourceDecider decide_on_resource_;
-  std::set<std::string, std::less<>> excluded_namespaces_;  // namespaces, by the webhook's selector
-  std::set<std::string, std::less<>> namespaces_with_tokens_;  // namespaces
+  std::set<std::string, std::less<>> excluded_namespaces_;  // not matched by namespaceSelector
+  std::set<std::string, std::less<>> namespaces_with_tokens_;
   kube::JsonReader reader_;
   std::map<std::string, ObjectsByFile, std::less<>> namespaces_;
-  std::set<std::string> mounted_objects_;  // the files of the objects that Tempo containers mount
+  std::set<std::string> mounted_objects_;  // the objects that Tempo containers mount, by file
   std::map<std::string, NotJudgedObject> not_judged_;  // by file and key
-  std::set<std::string>
-      possibly_foreign_files_;  // the keys of those among them that may be another product's
-  std::set<std::string> guarded_secrets_;  // and of those that the webhook checks
+  // The keys of `not_judged_` whose files may belong to another product.
+  std::set<std::string> possibly_foreign_files_;
+  // The keys of `not_judged_` whose files are in Secrets that the webhook checks.
+  std::set<std::string> guarded_secrets_;
   std::vector<discovery::ExposedServices> exposed_services_;
   discovery::ExternalReferences external_references_{.is_one_cluster = true};
   std::vector<policy::PlannedFile> planned_files_;

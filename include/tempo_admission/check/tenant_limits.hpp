@@ -1,4 +1,4 @@
-// What each tenant gets from the files of its installation. Knows nothing of output formats.
+// Computes the effective limits of each tenant from the files of its installation.
 #pragma once
 
 #include <array>
@@ -21,16 +21,17 @@
 
 namespace tempo_admission::check {
 
-// The value that takes effect. It holds no credential.
+// The effective value of one limit. It never contains a credential.
 struct Limit {
   enum class From : std::uint8_t { unknown, tenant, wildcard, defaults, builtin, unset };
 
   From from = From::unknown;
   nlohmann::json value = {};
-  std::string text = "unknown";          // in units that people read; equal for equal values
-  std::uint64_t size = 0;                // in bytes or nanoseconds
-  Place place = {{}, 0};                 // without a file, the user did not write it
-  std::string uninherited_default = {};  // the text of the default that it does not inherit
+  std::string text = "unknown";  // human-readable; equal values have equal text
+  std::uint64_t size = 0;        // in bytes or nanoseconds
+  Place place = {{}, 0};         // the file is empty if the user did not write the value
+  // If the tenant omits this limit and thereby loses a different default, that default as text.
+  std::string uninherited_default = {};
 };
 [[nodiscard]] constexpr std::string_view to_string(Limit::From from) {
   constexpr std::array names = {"unknown", "tenant", "wildcard", "defaults", "builtin", "unset"};
@@ -38,7 +39,7 @@ struct Limit {
 }
 using Limits = std::map<std::string, Limit, std::less<>>;  // by path
 
-// The limits that a table of tenants always has.
+// A limit that is always shown in a table of tenants.
 struct MainLimit {
   std::string_view path;
   std::string_view title;
@@ -53,39 +54,43 @@ inline constexpr auto main_limits = std::to_array<MainLimit>({
     {.path = "metrics_generator.processors", .title = "processors", .is_number = false},
 });
 
-// The title of a main limit, or else the path itself.
+// Returns the short title if `path` is one of `main_limits`, and otherwise the path itself.
 [[nodiscard]] std::string title_of_field(std::string_view path);
 
 struct TenantLimits {
   discovery::Installation installation;
-  std::set<std::string> notes = {};                   // why something is unknown
-  std::map<std::string, Limits> tenants = {};         // what each block sets; "*" is for all others
-  Limits omitted = {};                                // every field, for a block that omits it
-  std::map<std::string, nlohmann::json> tokens = {};  // the active ones, of each declared tenant
-  // These three are true only if they are certain.
+  std::set<std::string> notes = {};  // why some limits are unknown
+  // The limits that each tenant's entry sets. "*" applies to all tenants without an entry.
+  std::map<std::string, Limits> tenants = {};
+  // For every limit, the value that a tenant gets if its entry omits that limit.
+  Limits omitted = {};
+  std::map<std::string, nlohmann::json> tokens = {};  // each declared tenant's active tokens
+  // The following three flags are false if the answer is uncertain.
   bool lacks_persistent_volume = false;  // The local backend loses its traces with the pod.
-  bool sends_retry_hints = false;        // to the tenants that have retry_info_enabled
+  bool sends_retry_hints = false;        // applies to the tenants that have retry_info_enabled
   bool has_overrides_api = false;
 
-  // The limit of a tenant, whether or not it has a block. `omitted` must have the path.
+  // Returns a tenant's effective limit, whether or not the tenant has an entry. `path` must be a
+  // key of `omitted`.
   [[nodiscard]] const Limit& of(const std::string& tenant, std::string_view path) const {
     const Limits& block = tenants.at(tenants.contains(tenant) ? tenant : "*");
-    const auto own = block.find(path);
-    return (own != block.end() ? own : omitted.find(path))->second;
+    const auto explicit_limit = block.find(path);
+    return (explicit_limit != block.end() ? explicit_limit : omitted.find(path))->second;
   }
   [[nodiscard]] bool is_rate_per_distributor() const {
     return of("*", "ingestion.rate_strategy").value == "local";
   }
 };
 
-// A value is known only if all versions and charts that may run agree on it.
+// Computes the limits of one installation. A limit is known only if it is the same for all Tempo
+// versions and charts that the installation may run.
 [[nodiscard]] TenantLimits compute_tenant_limits(const policy::Policy& policy,
                                                  const policy::Terms& terms,
-                                                 const ResolvedInstallation& one);
+                                                 const ResolvedInstallation& resolved);
 
-// The same for each Tempo, with its tokens.
+// Computes the limits of every installation, and adds the tokens of the declared tenants.
 [[nodiscard]] std::vector<TenantLimits> tenant_limits(const policy::Policy& policy,
                                                       const policy::Terms& terms,
-                                                      const ResolvedInstallations& all);
+                                                      const ResolvedInstallations& installations);
 
 }  // namespace tempo_admission::check
