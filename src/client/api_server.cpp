@@ -14,42 +14,47 @@
 namespace tempo_admission::client {
 namespace {
 
-constexpr std::string_view service_account = "/var/run/secrets/kubernetes.io/serviceaccount/";
-// The API server holds a whole page in memory, and a ConfigMap can have 1 MiB.
-constexpr std::string_view first_page = "limit=100";
+constexpr std::string_view service_account_directory =
+    "/var/run/secrets/kubernetes.io/serviceaccount/";
+// Pages are kept small, because the API server holds a whole page in memory and a ConfigMap can be
+// 1 MiB.
+constexpr std::string_view page_size_query = "limit=100";
 constexpr unsigned status_gone = 410;
 constexpr int max_expired_tokens = 3;
 
-Result<ClusterAccess> from_pod(ClusterAccess access) {
+Result<ClusterAccess> with_in_cluster_defaults(ClusterAccess access) {
   const char* const host = std::getenv("KUBERNETES_SERVICE_HOST");
   const char* const port = std::getenv("KUBERNETES_SERVICE_PORT");
   if (host == nullptr || port == nullptr) return failure("not running in a pod; give --kube-url");
   access.url = "https://" + (is_ipv6(host) ? '[' + std::string(host) + ']' : host) + ':' + port;
-  if (access.token_file.empty()) access.token_file = std::string(service_account) + "token";
-  if (access.ca_file.empty()) access.ca_file = std::string(service_account) + "ca.crt";
+  if (access.token_file.empty())
+    access.token_file = std::string(service_account_directory) + "token";
+  if (access.ca_file.empty()) access.ca_file = std::string(service_account_directory) + "ca.crt";
   return access;
 }
 
-// The token for the page after this one; empty after the last page.
+// Returns the `continue` token for the next page, or "" after the last page. `envelope` is the
+// list's JSON with its objects removed.
 Result<std::string> next_page_token(std::string_view envelope) {
   kube::JsonReader reader;
   const auto list = reader.read({envelope});
   const kube::JsonValue items = list.value_or(kube::JsonValue())["items"];
-  // What is left among the items is not an object. Go writes null for a list without any.
+  // The objects have been removed from `items`, so any remaining item is invalid. Go writes an
+  // empty list as null.
   if (items.is(kube::JsonType::array) ? items.size_hint() > 0 : !items.is(kube::JsonType::null))
     return failure("the answer is not a complete Kubernetes list");
   return std::string((*list)["metadata"]["continue"].string_or_empty());
 }
 
-// With a 410 the API server offers a token that continues in its newest state. Without one, the
-// list starts again.
-std::string token_after_expiry(std::string_view status) {
+// Returns the `continue` token from the body of a 410 Gone response, which resumes the listing in
+// the server's newest state. Returns "" if there is none, and the listing then starts over.
+std::string continue_token_after_expiry(std::string_view status) {
   kube::JsonReader reader;
   const kube::JsonValue metadata = reader.read({status}).value_or(kube::JsonValue())["metadata"];
   return std::string(metadata["continue"].string_or_empty());
 }
 
-tl::unexpected<Failure> for_good(const Error& error) {
+tl::unexpected<Failure> permanent_failure(const Error& error) {
   return tl::unexpected(Failure{Failure::Cause::permanent, error.message});
 }
 
@@ -61,29 +66,31 @@ std::string describe_error_response(const Response& response) {
   if (response.status == 500 && response.header("Content-Type").starts_with("text/plain"))
     return kube::clean_text(response.body.substr(0, response.body.find('\n')), limit_bytes);
   kube::JsonReader reader;
-  const auto why = reader.read({response.body}).value_or(kube::JsonValue())["message"].string();
-  return status_text(response.status) + (why ? ": " + kube::clean_text(*why, limit_bytes) : "");
+  const auto message = reader.read({response.body}).value_or(kube::JsonValue())["message"].string();
+  return status_text(response.status) +
+         (message ? ": " + kube::clean_text(*message, limit_bytes) : "");
 }
 
 ApiServer::ApiServer(HttpClient http, std::string token_file)
     : http_(std::move(http)), token_file_(std::move(token_file)) {}
 
 Result<ApiServer> ApiServer::open(const ClusterAccess& access) {
-  const auto found = access.url.empty() ? from_pod(access) : access;
-  if (!found) return tl::unexpected(found.error());
-  auto http = HttpClient::open({found->url, found->ca_file, found->plain_http, found->socket_file});
+  const auto resolved = access.url.empty() ? with_in_cluster_defaults(access) : access;
+  if (!resolved) return tl::unexpected(resolved.error());
+  auto http = HttpClient::open(
+      {resolved->url, resolved->ca_file, resolved->plain_http, resolved->socket_file});
   if (!http) return tl::unexpected(http.error());
-  if (!found->token_file.empty())
-    if (const auto token = read_token_file(found->token_file); !token)
+  if (!resolved->token_file.empty())
+    if (const auto token = read_token_file(resolved->token_file); !token)
       return tl::unexpected(token.error());
-  return ApiServer(*std::move(http), found->token_file);
+  return ApiServer(*std::move(http), resolved->token_file);
 }
 
 Result<Response, Failure> ApiServer::send(Request request, Deadline deadline) {
   request.headers.push_back({"Accept", "application/json"});
   if (!token_file_.empty()) {
     const auto token = read_token_file(token_file_);
-    if (!token) return for_good(token.error());
+    if (!token) return permanent_failure(token.error());
     request.headers.push_back({"Authorization", "Bearer " + *token});
   }
   return http_.send(request, deadline);
@@ -93,23 +100,23 @@ Result<Response, Failure> ApiServer::list(std::string_view path, const Visitor& 
                                           Deadline deadline) {
   const char separator = path.find('?') == std::string_view::npos ? '?' : '&';
   std::string token;
-  for (int expired = 0;;) {
+  for (int expired_tokens = 0;;) {
     ListSplitter page(visit);
-    Request request{.target = std::string(path) + separator + std::string(first_page),
+    Request request{.target = std::string(path) + separator + std::string(page_size_query),
                     .receive = [&page](std::string_view bytes) { return page.add(bytes); }};
     if (!token.empty()) request.target += "&continue=" + percent_encoded(token);
     auto response = send(std::move(request), deadline);
     if (!response) return response;
-    if (response->status == status_gone && ++expired <= max_expired_tokens) {
-      token = token_after_expiry(response->body);
+    if (response->status == status_gone && ++expired_tokens <= max_expired_tokens) {
+      token = continue_token_after_expiry(response->body);
       continue;
     }
     if (response->status != 200) return response;
-    auto next = next_page_token(page.envelope());
-    if (!next) return for_good(next.error());
-    if (next->empty()) return response;
-    if (*next == token) return for_good({"the server repeats a page"});
-    token = *std::move(next);
+    auto next_token = next_page_token(page.envelope());
+    if (!next_token) return permanent_failure(next_token.error());
+    if (next_token->empty()) return response;
+    if (*next_token == token) return permanent_failure({"the server repeats a page"});
+    token = *std::move(next_token);
   }
 }
 

@@ -46,23 +46,24 @@ using Parser = http::response_parser<http::basic_dynamic_body<boost::beast::flat
 
 constexpr std::uint32_t head_limit_bytes = 64U << 10;
 constexpr std::size_t max_header_bytes = 60U << 10;  // Beast throws at 64 KiB
-constexpr std::size_t read_bytes = 64U << 10;
+constexpr std::size_t read_chunk_bytes = 64U << 10;
 constexpr unsigned too_many_requests = 429;
 constexpr int max_retries = 10;
 constexpr std::chrono::seconds connect_timeout{30};
 
-// A line break in any part would start a header or a request that the caller did not write.
+// Guards against header injection: a line break in the method, the target or a header would start a
+// header or a request that the caller did not intend.
 bool is_well_formed(const Request& request) {
-  const auto is_one_line = [](const Header& header) {
+  const auto is_valid_header = [](const Header& header) {
     return header.name.size() + header.value.size() <= max_header_bytes &&
            is_visible_ascii(header.name) &&
            std::ranges::none_of(header.value, [](unsigned char c) { return c < ' '; });
   };
   return is_visible_ascii(request.method) && is_visible_ascii(request.target) &&
-         request.target.starts_with('/') && std::ranges::all_of(request.headers, is_one_line);
+         request.target.starts_with('/') && std::ranges::all_of(request.headers, is_valid_header);
 }
 
-http::request<http::string_body> message_of(const Request& request, const Url& url) {
+http::request<http::string_body> build_http_message(const Request& request, const Url& url) {
   http::request<http::string_body> message;
   message.method_string(request.method);
   message.target(url.prefix + request.target);
@@ -74,8 +75,9 @@ http::request<http::string_body> message_of(const Request& request, const Url& u
   return message;
 }
 
-// Moves what the parser has of the body to where the request wants it.
-Result<void> take_body(Parser& parser, const Request& request, std::string& body) {
+// Moves the body bytes parsed so far to the request's `receive` callback, or appends them to `body`
+// if there is no callback or the status is not 2xx.
+Result<void> drain_parsed_body(Parser& parser, const Request& request, std::string& body) {
   auto& parsed = parser.get().body();
   if (parsed.size() == 0) return {};
   const std::string_view piece(static_cast<const char*>(parsed.data().data()), parsed.size());
@@ -88,7 +90,7 @@ Result<void> take_body(Parser& parser, const Request& request, std::string& body
   return {};
 }
 
-// One second if the header is missing or is a date.
+// Returns the delay in the Retry-After header, or one second if the header is missing or is a date.
 std::chrono::seconds retry_after(const Response& response) {
   const std::string_view text = response.header("Retry-After");
   std::uint32_t seconds = 1;
@@ -96,7 +98,7 @@ std::chrono::seconds retry_after(const Response& response) {
   return std::chrono::seconds(seconds);
 }
 
-bool asks_for_retry(const Request& request, const Response& response) {
+bool should_retry(const Request& request, const Response& response) {
   if (response.status / 100 != 5) return response.status == too_many_requests;
   return request.method == "GET" && !response.header("Retry-After").empty();
 }
@@ -107,13 +109,14 @@ bool is_redirect(unsigned status) {
 
 }  // namespace
 
-// Asio has time limits only for asynchronous operations, so each is started and then waited for.
+// Asio supports timeouts only for asynchronous operations, so this class starts each operation
+// asynchronously and then blocks until it completes.
 class HttpClient::Connection {
  public:
   Connection(Url url, std::string socket_file)
       : url_(std::move(url)), socket_file_(std::move(socket_file)) {}
 
-  Result<void> trust(const std::string& ca_file) {
+  Result<void> configure_tls_verification(const std::string& ca_file) {
     ErrorCode error;
     if (!ca_file.empty())
       tls_.load_verify_file(ca_file, error);
@@ -138,20 +141,23 @@ class HttpClient::Connection {
     return connected.and_then([&] { return write_and_read(request); });
   }
 
-  // True if the connection was closed before any answer. Only a GET is safe to repeat then.
-  [[nodiscard]] bool was_dropped(const Request& request, const Failure& failure) const {
-    return failure.cause == Cause::interrupted && !has_answered_ && request.method == "GET" &&
+  // Returns whether a GET was interrupted before any response arrived, and there is time left.
+  // Other methods are not safe to repeat.
+  [[nodiscard]] bool can_retry_after_disconnect(const Request& request,
+                                                const Failure& failure) const {
+    return failure.cause == Cause::interrupted && !has_received_data_ && request.method == "GET" &&
            Clock::now() < deadline_;
   }
 
  private:
-  tl::unexpected<Failure> fail(Cause cause, const std::string& why) {
+  tl::unexpected<Failure> fail(Cause cause, const std::string& message) {
     stream_.reset();
-    return tl::unexpected(Failure{cause, url_.authority + ": " + why});
+    return tl::unexpected(Failure{cause, url_.authority + ": " + message});
   }
 
-  // `start` begins one operation with the handler that it is given.
-  ErrorCode wait_for(const auto& start) {
+  // Runs one asynchronous operation until it completes or the deadline passes. `start` receives the
+  // completion handler, and must begin the operation.
+  ErrorCode run_until_deadline(const auto& start) {
     std::optional<ErrorCode> result;
     start([&result](ErrorCode error, const auto&...) { result = error; });
     io_.restart();
@@ -163,10 +169,10 @@ class HttpClient::Connection {
     return net::error::timed_out;
   }
 
-  // The same for an operation on the stream that carries HTTP.
-  ErrorCode transfer(const auto& start) {
-    if (url_.uses_tls) return wait_for([&](auto done) { start(*stream_, done); });
-    return wait_for([&](auto done) { start(stream_->next_layer(), done); });
+  // Like run_until_deadline(), but also passes `start` the stream to use: TLS or the plain socket.
+  ErrorCode run_on_stream(const auto& start) {
+    if (url_.uses_tls) return run_until_deadline([&](auto handler) { start(*stream_, handler); });
+    return run_until_deadline([&](auto handler) { start(stream_->next_layer(), handler); });
   }
 
   // An idle connection is readable only if the server has closed it.
@@ -180,7 +186,7 @@ class HttpClient::Connection {
     stream_.emplace(io_, tls_);
     input_.clear();
     ErrorCode error;
-    if (!socket_file_.empty()) {  // reading and writing are the same on both kinds of socket
+    if (!socket_file_.empty()) {  // A Unix socket is read and written like a TCP socket.
       net::local::stream_protocol::socket local(io_);
       local.connect({socket_file_}, error);
       if (error) return fail(Cause::permanent, "it does not listen: " + error.message());
@@ -190,14 +196,14 @@ class HttpClient::Connection {
     const auto addresses =
         Tcp::resolver(io_).resolve(url_.host, url_.port, Tcp::resolver::numeric_service, error);
     if (!error)
-      error =
-          wait_for([&](auto done) { net::async_connect(stream_->next_layer(), addresses, done); });
+      error = run_until_deadline(
+          [&](auto handler) { net::async_connect(stream_->next_layer(), addresses, handler); });
     if (error) return fail(Cause::unreachable, "cannot connect: " + error.message());
     stream_->next_layer().set_option(Tcp::no_delay(true), error);
     return url_.uses_tls ? handshake() : Result<void, Failure>();
   }
 
-  bool expect_host(SSL* ssl) {
+  bool set_expected_host(SSL* ssl) {
     if (is_ipv4(url_.host) || is_ipv6(url_.host))
       return X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), url_.host.c_str()) == 1;
     SSL_set_hostflags(ssl,
@@ -208,23 +214,23 @@ class HttpClient::Connection {
 
   Result<void, Failure> handshake() {
     SSL* const ssl = stream_->native_handle();
-    if (!expect_host(ssl)) return fail(Cause::permanent, "no certificate can name this host");
-    const ErrorCode error =
-        wait_for([&](auto done) { stream_->async_handshake(net::ssl::stream_base::client, done); });
+    if (!set_expected_host(ssl)) return fail(Cause::permanent, "no certificate can name this host");
+    const ErrorCode error = run_until_deadline(
+        [&](auto handler) { stream_->async_handshake(net::ssl::stream_base::client, handler); });
     if (!error) return {};
-    if (const long verdict = SSL_get_verify_result(ssl); verdict != X509_V_OK)
+    if (const long verify_result = SSL_get_verify_result(ssl); verify_result != X509_V_OK)
       return fail(Cause::permanent, std::string("the server's certificate is not trusted: ") +
-                                        X509_verify_cert_error_string(verdict));
-    const bool is_of_tls = error.category() == net::error::get_ssl_category();
-    return fail(is_of_tls ? Cause::permanent : Cause::unreachable,
+                                        X509_verify_cert_error_string(verify_result));
+    const bool is_tls_error = error.category() == net::error::get_ssl_category();
+    return fail(is_tls_error ? Cause::permanent : Cause::unreachable,
                 "TLS handshake failed: " + error.message());
   }
 
   Result<Response, Failure> write_and_read(const Request& request) {
-    has_answered_ = false;
-    const auto message = message_of(request, url_);
-    if (const ErrorCode error =
-            transfer([&](auto& stream, auto done) { http::async_write(stream, message, done); }))
+    has_received_data_ = false;
+    const auto message = build_http_message(request, url_);
+    if (const ErrorCode error = run_on_stream(
+            [&](auto& stream, auto handler) { http::async_write(stream, message, handler); }))
       return fail(Cause::interrupted, "cannot send the request: " + error.message());
     auto response = read_response(request);
     while (response && response->status / 100 == 1 && stream_) response = read_response(request);
@@ -236,13 +242,14 @@ class HttpClient::Connection {
   Result<Response, Failure> read_response(const Request& request) {
     Parser parser;
     parser.header_limit(head_limit_bytes);
-    parser.body_limit(std::numeric_limits<std::uint64_t>::max());  // take_body() has the limit
+    // drain_parsed_body() enforces the size limit instead.
+    parser.body_limit(std::numeric_limits<std::uint64_t>::max());
     parser.skip(request.method == "HEAD");
     Response response;
     while (!parser.is_done()) {
       if (auto parsed = parse_some(parser); !parsed) return tl::unexpected(parsed.error());
-      if (auto taken = take_body(parser, request, response.body); !taken)
-        return fail(Cause::permanent, taken.error().message);
+      if (auto drained = drain_parsed_body(parser, request, response.body); !drained)
+        return fail(Cause::permanent, drained.error().message);
     }
     response.status = parser.get().result_int();
     for (const auto& field : parser.get())
@@ -255,23 +262,23 @@ class HttpClient::Connection {
     ErrorCode error = http::error::need_more;
     if (input_.size() > 0) input_.consume(parser.put(input_.data(), error));
     if (!error) return {};
-    // The parser has no limit of its own for the header of a chunk.
+    // The size check is needed because the parser does not limit the size of a chunk header.
     if (error != http::error::need_more || input_.size() > head_limit_bytes)
       return fail(Cause::permanent, "the answer is not valid HTTP: " + error.message());
     error = read_some();
     const bool is_closed = error == net::error::eof || error == net::ssl::error::stream_truncated;
     if (is_closed && parser.is_header_done()) parser.put_eof(error = {});
     if (error) return fail(Cause::interrupted, "no complete answer: " + error.message());
-    has_answered_ = true;
+    has_received_data_ = true;
     return {};
   }
 
   ErrorCode read_some() {
-    return transfer([this](auto& stream, auto done) {
-      stream.async_read_some(input_.prepare(read_bytes),
-                             [this, done](ErrorCode error, std::size_t bytes) {
+    return run_on_stream([this](auto& stream, auto handler) {
+      stream.async_read_some(input_.prepare(read_chunk_bytes),
+                             [this, handler](ErrorCode error, std::size_t bytes) {
                                input_.commit(bytes);
-                               done(error);
+                               handler(error);
                              });
     });
   }
@@ -281,9 +288,9 @@ class HttpClient::Connection {
   Deadline deadline_;
   net::io_context io_{1};
   net::ssl::context tls_{net::ssl::context::tls_client};
-  std::optional<net::ssl::stream<Tcp::socket>> stream_;  // plain HTTP uses only its socket
+  std::optional<net::ssl::stream<Tcp::socket>> stream_;  // Plain HTTP uses only the inner socket.
   boost::beast::flat_buffer input_;
-  bool has_answered_ = false;
+  bool has_received_data_ = false;
 };
 
 HttpClient::HttpClient(std::unique_ptr<Connection> connection)
@@ -298,32 +305,33 @@ Result<HttpClient> HttpClient::open(const Endpoint& endpoint) {
   if (!url->uses_tls && endpoint.plain_http == PlainHttp::refused && endpoint.socket_file.empty())
     return failure(endpoint.url + ": not encrypted; use https://, or give --allow-plain-http");
   auto connection = std::make_unique<Connection>(*url, endpoint.socket_file);
-  if (auto trusted = connection->trust(endpoint.ca_file); !trusted)
-    return tl::unexpected(trusted.error());
+  if (auto configured = connection->configure_tls_verification(endpoint.ca_file); !configured)
+    return tl::unexpected(configured.error());
   return HttpClient(std::move(connection));
 }
 
 Result<Response, Failure> HttpClient::send(const Request& request, Deadline deadline) {
   for (int retries = 0;; ++retries) {
     auto response = connection_->exchange(request, deadline);
-    const bool is_repeated = response ? asks_for_retry(request, *response)
-                                      : connection_->was_dropped(request, response.error());
-    const Deadline next = Clock::now() + retry_after(response ? *response : Response());
-    if (!is_repeated || retries == max_retries || next >= deadline) return response;
-    std::this_thread::sleep_until(next);
+    const bool is_retryable =
+        response ? should_retry(request, *response)
+                 : connection_->can_retry_after_disconnect(request, response.error());
+    const Deadline retry_time = Clock::now() + retry_after(response ? *response : Response());
+    if (!is_retryable || retries == max_retries || retry_time >= deadline) return response;
+    std::this_thread::sleep_until(retry_time);
   }
 }
 
 std::string_view Response::header(std::string_view name) const {
-  for (const Header& found : headers)
-    if (equals_ignoring_case(found.name, name)) return found.value;
+  for (const Header& candidate : headers)
+    if (equals_ignoring_case(candidate.name, name)) return candidate.value;
   return {};
 }
 
 std::string status_text(unsigned status) {
-  const http::status known = http::int_to_status(status);
-  if (known == http::status::unknown) return std::to_string(status);
-  return std::to_string(status) + ' ' + std::string(http::obsolete_reason(known));
+  const http::status parsed_status = http::int_to_status(status);
+  if (parsed_status == http::status::unknown) return std::to_string(status);
+  return std::to_string(status) + ' ' + std::string(http::obsolete_reason(parsed_status));
 }
 
 std::string percent_encoded(std::string_view text) {

@@ -1,4 +1,4 @@
-// Cuts the JSON of a Kubernetes list into its items while it arrives. Knows nothing of HTTP.
+// Splits the JSON of a Kubernetes list into its items while the JSON is still arriving.
 #pragma once
 
 #include <cstddef>
@@ -10,10 +10,10 @@
 
 namespace tempo_admission::client {
 
-// etcd stores at most 1.5 MiB for an object, and JSON can take six bytes for one.
+// etcd stores at most 1.5 MiB per object, and JSON escaping can turn one byte into six.
 inline constexpr std::size_t object_limit_bytes = 10U << 20;
 
-// Only brackets and strings are followed: whoever parses the pieces finds invalid JSON.
+// Tracks only brackets and strings. Invalid JSON is detected later, when the pieces are parsed.
 class ListSplitter {
  public:
   using Visitor = std::function<Result<void>(std::string_view item)>;
@@ -21,20 +21,21 @@ class ListSplitter {
   // `visit` must outlive the splitter.
   explicit ListSplitter(const Visitor& visit) : visit_(visit) {}
 
-  // Takes the next bytes, and visits each item that ends in them.
+  // Consumes the next chunk of JSON, and calls the visitor for each item that the chunk completes.
   [[nodiscard]] Result<void> add(std::string_view bytes);
-  // What has arrived so far, without the items.
+  // Returns the JSON received so far, with the items removed.
   [[nodiscard]] const std::string& envelope() const { return envelope_; }
 
  private:
-  void follow(char c);
+  void update_nesting(char c);
   [[nodiscard]] bool is_between_items() const { return depth_ == 2 && is_in_array_; }
 
   const Visitor& visit_;
   std::string envelope_;
   std::string item_;
   std::ptrdiff_t depth_ = 0;
-  bool is_in_array_ = false;  // the value at depth 2; `items` is the only array of a list
+  // Whether the value at depth 2 is an array. `items` is the only such array in a Kubernetes list.
+  bool is_in_array_ = false;
   bool is_in_string_ = false;
   bool is_escaped_ = false;
 };

@@ -16,11 +16,11 @@ namespace tempo_admission::client {
 Result<std::string> read_token_file(const std::string& file) {
   constexpr std::size_t limit_bytes = 16U << 10;
   std::string text(limit_bytes + 1, '\0');
-  std::ifstream in(file, std::ios::binary);
-  in.read(text.data(), static_cast<std::streamsize>(text.size()));
-  if (in.good()) return failure(file + ": larger than 16 KiB; expected one token");
-  if (!in.eof()) return failure(file + ": " + std::generic_category().message(errno));
-  text.resize(static_cast<std::size_t>(in.gcount()));
+  std::ifstream stream(file, std::ios::binary);
+  stream.read(text.data(), static_cast<std::streamsize>(text.size()));
+  if (stream.good()) return failure(file + ": larger than 16 KiB; expected one token");
+  if (!stream.eof()) return failure(file + ": " + std::generic_category().message(errno));
+  text.resize(static_cast<std::size_t>(stream.gcount()));
   const std::string_view token = without_blanks_around(text);
   if (token.empty()) return failure(file + ": the file is empty; expected one token");
   if (!is_visible_ascii(token))

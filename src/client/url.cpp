@@ -16,11 +16,11 @@ namespace {
 
 bool is_port(std::string_view text) {
   std::uint16_t port = 0;
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), port);
-  return read.ptr == text.data() + text.size() && port > 0;
+  const auto parsed = std::from_chars(text.data(), text.data() + text.size(), port);
+  return parsed.ptr == text.data() + text.size() && port > 0;
 }
 
-Result<Url> with_host_and_port(Url url) {
+Result<Url> parse_host_and_port(Url url) {
   std::string_view host = url.authority;
   if (const auto colon = host.rfind(':'); colon != std::string_view::npos && !host.ends_with(']')) {
     url.port = host.substr(colon + 1);
@@ -28,8 +28,9 @@ Result<Url> with_host_and_port(Url url) {
   }
   const bool has_brackets = host.starts_with('[') && host.ends_with(']');
   url.host = has_brackets ? host.substr(1, host.size() - 2) : host;
-  const bool is_name = !host.empty() && std::ranges::all_of(host, is_unreserved);
-  if (has_brackets ? !is_ipv6(url.host) : !is_name) return failure("the URL has no valid host");
+  const bool is_host_name = !host.empty() && std::ranges::all_of(host, is_unreserved);
+  if (has_brackets ? !is_ipv6(url.host) : !is_host_name)
+    return failure("the URL has no valid host");
   if (!is_port(url.port)) return failure("the URL's port must be a number from 1 to 65535");
   return url;
 }
@@ -55,7 +56,7 @@ Result<Url> parse_url(std::string_view text) {
   url.authority = text.substr(0, text.find('/'));
   url.prefix = without_blanks_behind(text.substr(url.authority.size()), "/");
   url.port = url.uses_tls ? "443" : "80";
-  return with_host_and_port(std::move(url));
+  return parse_host_and_port(std::move(url));
 }
 
 }  // namespace tempo_admission::client

@@ -1,4 +1,4 @@
-// The parts of a server's URL. Knows nothing of sockets.
+// Parses the URL of a server into its parts.
 #pragma once
 
 #include <string>
@@ -10,13 +10,13 @@ namespace tempo_admission::client {
 
 struct Url {
   bool uses_tls = true;
-  std::string authority;  // as written, for the Host header and for messages
-  std::string host;       // an IPv6 address has no brackets
+  std::string authority;  // HOST[:PORT] as in the URL, for the Host header and for messages.
+  std::string host;       // An IPv6 address is stored without brackets.
   std::string port;
-  std::string prefix;  // empty, or a path without a slash at its end
+  std::string prefix;  // The URL's path without a trailing slash. It may be empty.
 };
 
-// An error does not repeat the URL, which may contain a password.
+// An error message never includes the URL, which may contain a password.
 [[nodiscard]] Result<Url> parse_url(std::string_view text);
 
 // True for the characters that need no escape anywhere in a URL (RFC 3986).

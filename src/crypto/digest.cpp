@@ -17,14 +17,14 @@
 namespace tempo_admission::crypto {
 namespace {
 
-std::string in_hex(std::span<const unsigned char> bytes) {
+std::string to_hex(std::span<const unsigned char> bytes) {
   constexpr std::string_view digits = "0123456789abcdef";
   std::string text;
   for (const unsigned byte : bytes) text.append({digits[byte / 16], digits[byte % 16]});
   return text;
 }
 
-const unsigned char* bytes_of(std::string_view text) {
+const unsigned char* as_unsigned_bytes(std::string_view text) {
   return reinterpret_cast<const unsigned char*>(text.data());
 }
 
@@ -32,8 +32,8 @@ const unsigned char* bytes_of(std::string_view text) {
 
 std::string sha256_hex(std::string_view text) {
   std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
-  SHA256(bytes_of(text), text.size(), digest.data());
-  return in_hex(digest);
+  SHA256(as_unsigned_bytes(text), text.size(), digest.data());
+  return to_hex(digest);
 }
 
 std::string shortened(std::string_view name, std::size_t max_size) {
@@ -45,7 +45,7 @@ std::string shortened(std::string_view name, std::size_t max_size) {
 std::string salted_sha1(std::string_view password, std::string_view salt) {
   const std::string salted = std::string(password).append(salt);
   std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
-  SHA1(bytes_of(salted), salted.size(), digest.data());
+  SHA1(as_unsigned_bytes(salted), salted.size(), digest.data());
   TextBuffer text;
   text.append("{SSHA}");
   append_base64(text, std::string(digest.begin(), digest.end()).append(salt));
@@ -54,7 +54,7 @@ std::string salted_sha1(std::string_view password, std::string_view salt) {
 
 Result<void> check_password_hash_support() {
   std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
-  if (SHA1(bytes_of(""), 0, digest.data()) == nullptr)
+  if (SHA1(as_unsigned_bytes(""), 0, digest.data()) == nullptr)
     return failure("OpenSSL does not offer SHA-1, which the gateway's password file needs");
   return {};
 }
@@ -63,7 +63,7 @@ Result<std::string> random_hex(std::size_t bytes) {
   std::vector<unsigned char> random(bytes);
   if (RAND_bytes(random.data(), static_cast<int>(bytes)) != 1)
     return failure("the system has no random numbers");
-  return in_hex(random);
+  return to_hex(random);
 }
 
 }  // namespace tempo_admission::crypto

@@ -8,15 +8,15 @@
 namespace tempo_admission::kube {
 
 AdmissionRequest config_map_request(std::string_view namespace_name, const Object& stored,
-                                    const Object& written) {
+                                    const Object& new_object) {
   AdmissionRequest request;
   request.kind = request.request_kind = {.group = "", .version = "v1", .kind = "ConfigMap"};
   request.resource = "configmaps";
-  request.name = (stored.present() ? stored : written).name();
+  request.name = (stored.present() ? stored : new_object).name();
   request.namespace_name = namespace_name;
   if (stored.present())
-    request.operation = written.present() ? Operation::update : Operation::remove;
-  request.object = written;
+    request.operation = new_object.present() ? Operation::update : Operation::remove;
+  request.object = new_object;
   request.old_object = stored;
   return request;
 }

@@ -16,8 +16,8 @@ JsonValue owners_of(const Object& object) {
   return object.metadata()["ownerReferences"];
 }
 
-// What the garbage collector looks an owner up by: if one of these changes, it finds another
-// object, or none. The version of the group is not among them.
+// The API group, kind, name and UID, by which the garbage collector looks up an owner. Changing any
+// of them refers to a different owner. The API version is irrelevant.
 using OwnerIdentity = std::array<std::string_view, 4>;
 
 OwnerIdentity identity_of(JsonValue owner) {
@@ -34,23 +34,23 @@ bool gains_owner(const AdmissionRequest& request) {
   if (request.operation != Operation::update) return false;
   const auto owners = owners_of(request.object);
   if (!owners.is(JsonType::array)) return false;
-  std::set<OwnerIdentity> stored;
+  std::set<OwnerIdentity> stored_owners;
   for (const auto& [index, owner] : owners_of(request.old_object))
-    stored.insert(identity_of(owner));
+    stored_owners.insert(identity_of(owner));
   for (const auto& [index, owner] : owners)
-    if (!stored.contains(identity_of(owner))) return true;
+    if (!stored_owners.contains(identity_of(owner))) return true;
   return false;
 }
 
-// The API server writes the last three of the ignored keys itself.
+// managedFields, resourceVersion and generation are ignored because the API server writes them.
 bool only_serves_deletion(const AdmissionRequest& request) {
   if (request.operation != Operation::update) return false;
   const JsonValue before = request.old_object.metadata();
   const JsonValue after = request.object.metadata();
-  const auto changes = [&](std::string_view list) {
+  const auto has_changed = [&](std::string_view list) {
     return !have_same_sequence(before[list], after[list]);
   };
-  return (changes("finalizers") || changes("ownerReferences")) &&
+  return (has_changed("finalizers") || has_changed("ownerReferences")) &&
          have_same_members(
              before, after,
              {"finalizers", "ownerReferences", "managedFields", "resourceVersion", "generation"}) &&

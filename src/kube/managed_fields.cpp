@@ -15,7 +15,8 @@
 namespace tempo_admission::kube {
 
 std::vector<FieldManager> find_field_managers(const Object& object, FieldPath path) {
-  constexpr std::size_t max_managers = 32;  // the API server merges those of updates beyond ten
+  // The API server keeps at most ten managers for Update operations, and merges older ones.
+  constexpr std::size_t max_managers = 32;
   std::vector<FieldManager> managers;
   for (const auto& [index, entry] : object.metadata()["managedFields"]) {
     JsonValue fields = entry["fieldsV1"];

@@ -9,19 +9,19 @@
 namespace tempo_admission::kube {
 namespace {
 
-std::int64_t count_in_status(const Object& workload, std::string_view name) {
+std::int64_t read_status_count(const Object& workload, std::string_view name) {
   return workload.json()["status"][name].integer().value_or(0);
 }
 
 }  // namespace
 
 bool has_ready_pods(const Object& workload) {
-  return count_in_status(workload, "readyReplicas") > 0 ||
-         count_in_status(workload, "numberReady") > 0;
+  return read_status_count(workload, "readyReplicas") > 0 ||
+         read_status_count(workload, "numberReady") > 0;
 }
 
 bool has_unavailable_pods(const Object& workload) {
-  const auto count = [&](std::string_view name) { return count_in_status(workload, name); };
+  const auto count = [&](std::string_view name) { return read_status_count(workload, name); };
   return count("numberUnavailable") > 0 || count("unavailableReplicas") > 0 ||
          count("readyReplicas") < count("replicas");
 }

@@ -1,4 +1,5 @@
-// Requests to a Kubernetes API server with a bearer token. Reads no kubeconfig and knows no kinds.
+// Sends requests to a Kubernetes API server with a bearer token. This client does not read
+// kubeconfig files, and treats all kinds of objects alike.
 #pragma once
 
 #include <functional>
@@ -10,36 +11,40 @@
 
 namespace tempo_admission::client {
 
-// Without a URL, the pod's environment names the server, and the files default to those of its
-// service account. That account's token is never sent to a URL that is given here.
+// Describes how to reach the API server. If `url` is empty, the server's address comes from the
+// pod's environment, and the two files default to those of the pod's service account. The service
+// account's token is never sent to an explicit `url`.
 struct ClusterAccess {
   std::string url;
-  std::string token_file;  // with a URL, empty means no token
-  std::string ca_file;     // with a URL, empty means the system's CAs
+  std::string token_file;  // If `url` is set, an empty name means that no token is sent.
+  std::string ca_file;     // If `url` is set, an empty name means the system's CAs.
   PlainHttp plain_http = PlainHttp::refused;
-  std::string kubeconfig;  // this and the context are for the caller, which runs kubectl with them
+  // ApiServer ignores `kubeconfig` and `context`. The caller uses them to start `kubectl proxy`.
+  std::string kubeconfig;
   std::string context;
-  std::string socket_file;  // of that kubectl; see Endpoint
+  std::string socket_file;  // The Unix socket on which `kubectl proxy` listens, if it is used.
 };
 
-// Returns the status of an answer, with the cause that the API server or kubectl gives for it.
+// Returns the HTTP status of a response, with the error message from the API server or kubectl.
 [[nodiscard]] std::string describe_error_response(const Response& response);
 
 class ApiServer {
  public:
-  // Gets the JSON text of one object, which is valid during the call. An error ends the list.
+  // Receives the JSON of one object, which is valid only during the call. Returning an error stops
+  // the listing.
   using Visitor = std::function<Result<void>(std::string_view json)>;
 
   [[nodiscard]] static Result<ApiServer> open(const ClusterAccess& access);
 
-  // Adds the token, which is read again for each request because the kubelet rotates it, and asks
-  // for JSON. A request with a body needs its own Content-Type.
+  // Sends the request with the bearer token and "Accept: application/json". The token file is read
+  // again for each request, because the kubelet rotates it. The caller must set the Content-Type of
+  // a request that has a body.
   [[nodiscard]] Result<Response, Failure> send(Request request, Deadline deadline);
 
-  // Visits each object of a collection such as "/api/v1/services" as it arrives, so memory holds
-  // one object whatever the size of a page. If a `continue` token expires, an object may be visited
-  // twice. Returns the 200 of the last page, or else the answer that ended the list. The path may
-  // have a query.
+  // Calls `visit` for each object of a collection such as "/api/v1/services" as the object arrives,
+  // so only one object is in memory at a time. If a `continue` token expires, an object may be
+  // visited twice. Returns the response for the last page, or else the error response that ended
+  // the listing. `path` may include a query string.
   [[nodiscard]] Result<Response, Failure> list(std::string_view path, const Visitor& visit,
                                                Deadline deadline);
 

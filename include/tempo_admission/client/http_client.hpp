@@ -20,9 +20,11 @@ enum class PlainHttp : bool { refused, allowed };
 
 struct Endpoint {
   std::string url;           // https://HOST[:PORT][/PREFIX]
-  std::string ca_file = {};  // PEM; empty: the system's CAs
+  std::string ca_file = {};  // A PEM file. If this is empty, the system's CAs are used.
   PlainHttp plain_http = PlainHttp::refused;
-  std::string socket_file = {};  // a Unix socket, in place of the URL's host; may be plain HTTP
+  // If set, the client connects to this Unix socket instead of the URL's host. Plain HTTP is then
+  // always allowed.
+  std::string socket_file = {};
 };
 
 struct Header {
@@ -35,9 +37,9 @@ struct Request {
   std::string target;  // the path and query after the URL's prefix; see percent_encoded()
   std::vector<Header> headers = {};
   std::string body = {};
-  std::size_t max_response_bytes = 8U << 20;  // of Response::body
-  // If set, this receives the body of a 2xx answer piece by piece, and Response::body stays empty.
-  // It must bound what it keeps. An error from it ends the request.
+  std::size_t max_response_bytes = 8U << 20;  // The size limit for Response::body.
+  // If set, this callback receives the body of a 2xx response piece by piece, and Response::body
+  // stays empty. The callback must limit its own memory use. Returning an error aborts the request.
   std::function<Result<void>(std::string_view)> receive = {};
 };
 
@@ -47,16 +49,16 @@ struct Response {
   std::string body = {};
 
   [[nodiscard]] bool is_success() const { return status / 100 == 2; }
-  // Ignores the case of the name; empty if there is no such header.
+  // Returns the value of a header, or "" if it is missing. The name is case-insensitive.
   [[nodiscard]] std::string_view header(std::string_view name) const;
 };
 
-// Why there is no answer. The message never has a header's value or a part of a body.
+// Explains why a request got no response. The message never contains header values or body text.
 struct Failure {
   enum class Cause : std::uint8_t {
-    unreachable,  // nothing was sent; a later attempt may succeed
-    interrupted,  // by a timeout or a closed connection; the server may have acted on the request
-    permanent,    // a certificate that is not trusted, a redirect, an invalid or oversized answer
+    unreachable,  // Nothing was sent. A later attempt may succeed.
+    interrupted,  // Timed out or disconnected. The server may have acted on the request.
+    permanent,    // An untrusted certificate, a redirect, or an invalid or oversized response.
   };
   Cause cause = Cause::permanent;
   std::string message;
@@ -66,16 +68,16 @@ struct Failure {
 // host name or IP address, follows no redirect and uses no proxy. Not thread-safe.
 class HttpClient {
  public:
-  // Checks the URL and reads the CA file; the first request connects.
+  // Validates the URL and reads the CA file. The client does not connect until the first request.
   [[nodiscard]] static Result<HttpClient> open(const Endpoint& endpoint);
   HttpClient(HttpClient&&) noexcept;
   HttpClient& operator=(HttpClient&&) noexcept;
   ~HttpClient();
 
-  // Every status but a redirect is a Response. As client-go does, this sends a request again, at
-  // most ten times and only within the deadline: after a 429, and a GET also after a 5xx with
-  // Retry-After or a connection that was closed without an answer. Connecting may take 30 s, and
-  // looking up a host name has the time limits of the system's resolver.
+  // Returns a Response for every HTTP status except redirects, which are failures. Like client-go,
+  // retries up to ten times within the deadline: any request after a 429, and a GET also after a
+  // 5xx with Retry-After or after the connection was closed without a response. Connecting times
+  // out after 30 s. DNS lookups are limited only by the timeouts of the system's resolver.
   [[nodiscard]] Result<Response, Failure> send(const Request& request, Deadline deadline);
 
  private:
@@ -87,11 +89,11 @@ class HttpClient {
 // Returns, for example, "403 Forbidden".
 [[nodiscard]] std::string status_text(unsigned status);
 
-// Makes a string safe as one segment of a path or one value of a query (RFC 3986).
+// Escapes a string for use as one path segment or one query value (RFC 3986).
 [[nodiscard]] std::string percent_encoded(std::string_view text);
 
-// Returns the one line of a file without the white space around it. An error names the file and
-// never shows its content.
+// Reads a file that contains a single token, and trims the surrounding whitespace. An error message
+// includes the file's name, but never its contents.
 [[nodiscard]] Result<std::string> read_token_file(const std::string& file);
 
 }  // namespace tempo_admission::client

@@ -1,4 +1,4 @@
-// Hashes and random strings, from OpenSSL. Knows nothing of tokens.
+// Hashes and random strings, implemented with OpenSSL.
 #pragma once
 
 #include <cstddef>
@@ -11,17 +11,18 @@ namespace tempo_admission::crypto {
 
 [[nodiscard]] std::string sha256_hex(std::string_view text);
 
-// Returns `name` if it fits, or else its beginning and a hash of all of it.
+// Returns `name` if it fits in `max_size`, or else a prefix followed by a hash of the whole name.
 [[nodiscard]] std::string shortened(std::string_view name, std::size_t max_size);
 
-// Returns "{SSHA}...", the only salted hash of nginx that is fast enough for every request. It is
-// safe for random passwords, which cannot be guessed at any speed.
+// Returns a password hash in the format "{SSHA}...". It is the only salted hash in nginx that is
+// fast enough to check on every request. A fast hash is safe for random passwords, which cannot be
+// brute-forced.
 [[nodiscard]] std::string salted_sha1(std::string_view password, std::string_view salt);
 
-// Error: OpenSSL's providers lack what salted_sha1() needs. Ask this before any password is hashed.
+// Fails if OpenSSL does not provide SHA-1. Call this function before the first salted_sha1().
 [[nodiscard]] Result<void> check_password_hash_support();
 
-// Returns two digits for each byte from the system's secure generator.
+// Returns `bytes` cryptographically secure random bytes, as two hex digits each.
 [[nodiscard]] Result<std::string> random_hex(std::size_t bytes);
 
 }  // namespace tempo_admission::crypto

@@ -1,4 +1,5 @@
-// The request for a ConfigMap that no API server sent, for asking what its review would find.
+// Builds a synthetic admission request for a ConfigMap, to find out what a real review would
+// report.
 #pragma once
 
 #include <string_view>
@@ -8,9 +9,10 @@
 
 namespace tempo_admission::kube {
 
-// The write that turns `stored` into `written`. It is a creation if `stored` is not present, and a
-// deletion if `written` is not. It has no user, and borrows from all three arguments.
+// Returns the request that replaces `stored` with `new_object`. It is a CREATE if `stored` is
+// absent, and a DELETE if `new_object` is absent. The request has no user, and all three arguments
+// must outlive it.
 [[nodiscard]] AdmissionRequest config_map_request(std::string_view namespace_name,
-                                                  const Object& stored, const Object& written);
+                                                  const Object& stored, const Object& new_object);
 
 }  // namespace tempo_admission::kube

@@ -1,4 +1,4 @@
-// Who has written which field of an object, and when, by its metadata.managedFields. Source:
+// Reads metadata.managedFields to find out who wrote a field of an object, and when. Source:
 // "Server-Side Apply" in Kubernetes' reference.
 #pragma once
 
@@ -12,24 +12,26 @@
 
 namespace tempo_admission::kube {
 
-// Borrows from the object. `kubectl apply --server-side` and `kubectl rollout undo` differ only in
-// their operation.
+// One entry of managedFields. Its strings point into the object. The operation is part of a
+// manager's identity, because `kubectl apply --server-side` and `kubectl rollout undo` use the same
+// name.
 struct FieldManager {
   std::string_view name;
   std::string_view operation;
-  std::optional<std::chrono::sys_seconds> time;  // of its last change of any field
+  std::optional<std::chrono::sys_seconds> time;  // When this manager last changed any field.
 
-  [[nodiscard]] bool is(const FieldManager& other) const {
+  [[nodiscard]] bool is_same_manager(const FieldManager& other) const {
     return name == other.name && operation == other.operation;
   }
 };
 
 using FieldPath = std::initializer_list<std::string_view>;
 
-// Those that own the field, or something below it.
+// Returns the managers that own the field at `path`, or any field below it.
 [[nodiscard]] std::vector<FieldManager> find_field_managers(const Object& object, FieldPath path);
 
-// The field has not changed after this time; nullopt if no manager says when.
+// Returns the latest timestamp among the field's managers. The field has not changed since then.
+// Returns nullopt if no manager has a timestamp.
 [[nodiscard]] std::optional<std::chrono::sys_seconds> last_write_time_of(const Object& object,
                                                                          FieldPath path);
 

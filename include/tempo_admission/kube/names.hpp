@@ -1,11 +1,11 @@
-// The forms that the API server requires of the names of objects.
+// Validates object names as the API server does.
 #pragma once
 
 #include <string_view>
 
 namespace tempo_admission::kube {
 
-// Every name of a ConfigMap or a namespace is one.
+// Every valid name of a ConfigMap or a namespace is a DNS subdomain.
 [[nodiscard]] bool is_dns_subdomain(std::string_view text);
 
 }  // namespace tempo_admission::kube

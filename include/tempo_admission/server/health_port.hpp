@@ -1,4 +1,4 @@
-// The health port alone, for a command that serves no admissions.
+// Serves only the health endpoints, for commands that do not handle admission requests.
 #pragma once
 
 #include <cstdint>
@@ -10,14 +10,14 @@
 
 namespace tempo_admission::server {
 
-// Answers /livez, /readyz and /metrics on a thread of its own until it is destroyed.
+// Serves /livez, /readyz and /metrics on a dedicated thread until the object is destroyed.
 class HealthPort {
  public:
   virtual ~HealthPort() = default;
   [[nodiscard]] virtual std::uint16_t port() const = 0;  // the bound port
 };
 
-// `probes` must outlive the port. Error: one line that says why the address cannot be bound.
+// `probes` must outlive the port. Returns a one-line error if the address cannot be bound.
 [[nodiscard]] Result<std::unique_ptr<HealthPort>> open_health_port(const Address& address,
                                                                    Probes& probes);
 

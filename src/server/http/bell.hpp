@@ -1,4 +1,4 @@
-// Lets another thread wake a coroutine of a worker. Knows no HTTP.
+// Lets another thread wake up a coroutine that waits on a worker thread.
 #pragma once
 
 #include <boost/asio/post.hpp>
@@ -12,7 +12,8 @@
 
 namespace tempo_admission::server {
 
-// Used on the worker's thread only, except for the function that ringer() returns.
+// A wake-up signal with a deadline. Use it only on the worker's thread. Other threads may only call
+// the function that ringer() returns.
 class Bell {
  public:
   Bell(const Executor& executor, Clock::time_point deadline) : timer_(executor, deadline) {
@@ -25,11 +26,12 @@ class Bell {
   Bell(const Bell&) = delete;
   Bell& operator=(const Bell&) = delete;
 
-  // Any thread may call the result, even after the bell and its worker are gone. Call wait() before
-  // the worker runs anything else, or a ring may be missed.
+  // Returns a function that wakes up wait(). Any thread may call that function, even after the bell
+  // and its worker are destroyed. Call wait() before the worker runs anything else, or the wake-up
+  // may be missed.
   [[nodiscard]] std::function<void()> ringer() {
     return [state = state_, executor = timer_.get_executor()] {
-      // While the bell exists, so does the worker's context.
+      // Posting is safe while the bell exists, because the worker's io_context outlives the bell.
       const std::lock_guard lock(state->mutex);
       if (state->timer == nullptr) return;
       net::post(executor, [state] {
@@ -38,7 +40,7 @@ class Bell {
     };
   }
 
-  // Returns after a ring, after end_wait(), or at the deadline.
+  // Waits until the bell is rung, end_wait() is called, or the deadline passes.
   Task<void> wait() {
     ErrorCode ignored;
     co_await timer_.async_wait(net::redirect_error(use_task, ignored));
