@@ -1,5 +1,5 @@
 // Reads `tenantIds.allow`, the globs that a tenant's name must match. A glob may be a template,
-// such as "{{ namespace }}_*", which gives each namespace tenants of its own. Warns if the
+// such as "{{ namespace }}_*", which gives each namespace its own set of tenants. Warns if the
 // templates let two namespaces write the same tenant.
 #include "policy/load/allowed_names.hpp"
 
@@ -30,9 +30,9 @@ namespace {
 // variable that a glob may use is {{ namespace }}.
 ValueTemplate read_name_template(const Location& item) {
   using enum ValueTemplate::Piece::Kind;
-  const auto written = read_string(item);
-  if (!written) return ValueTemplate();
-  auto parsed = parse_template(*written);
+  const auto glob_text = read_string(item);
+  if (!glob_text) return ValueTemplate();
+  auto parsed = parse_template(*glob_text);
   const auto is_supported = [](const ValueTemplate::Piece& piece) {
     return piece.kind == text || piece.kind == namespace_name;
   };
@@ -41,9 +41,9 @@ ValueTemplate read_name_template(const Location& item) {
                parsed ? "a tenant's name may have only {{ namespace }}" : parsed.error().message);
     return ValueTemplate();
   }
-  const std::string fault =
-      written->empty() ? "must not be empty" : glob_fault(with_namespace(*parsed, "*"));
-  if (!fault.empty()) item.bad_value(fault);
+  const std::string problem =
+      glob_text->empty() ? "must not be empty" : glob_fault(with_namespace(*parsed, "*"));
+  if (!problem.empty()) item.bad_value(problem);
   const bool is_plain_glob = parsed->literal().has_value();
   if (is_plain_glob) warn_if_unmatchable(item, NameOf::tenant);
   return *std::move(parsed);
@@ -59,8 +59,8 @@ std::string example_tenant(const ValueTemplate& name_template, const std::string
 
 // Returns a namespace other than `owner` in which the template allows the tenant. A template puts
 // the namespace into the tenant's name, so the candidates are the substrings of that name.
-std::optional<std::string> other_owner(const std::string& tenant, const std::string& owner,
-                                       const ValueTemplate& name_template) {
+std::optional<std::string> find_other_owner(const std::string& tenant, const std::string& owner,
+                                            const ValueTemplate& name_template) {
   for (std::size_t size = tenant.size(); size > 0; --size)
     for (std::size_t start = 0; start + size <= tenant.size(); ++start) {
       std::string candidate = tenant.substr(start, size);
@@ -77,21 +77,22 @@ struct SharedTenant {
   std::string other_owner;
 };
 
-// Looks for a tenant that `name_template` gives to one namespace, and `rival` to another. For
-// example, two namespaces own the tenant "team-web-dev":
+// Looks for a tenant that `name_template` assigns to one namespace, and `other_template` to
+// another. For example, two namespaces own the tenant "team-web-dev":
 //
 //   "web-dev"   by the template "team-{{ namespace }}"
-//   "team-web"  by the rival    "{{ namespace }}-dev"
-std::optional<SharedTenant> tenant_shared_by(const ValueTemplate& name_template,
-                                             const ValueTemplate& rival) {
-  // A glob without {{ namespace }} gives its tenants to no particular namespace.
-  if (rival.literal()) return std::nullopt;
-  // Two sample namespaces are tried: "web", and a name in the form of the rival, such as "web-dev".
-  for (const std::string& owner : {std::string("web"), example_tenant(rival, "web")}) {
+//   "team-web"  by the template "{{ namespace }}-dev"
+std::optional<SharedTenant> find_shared_tenant(const ValueTemplate& name_template,
+                                               const ValueTemplate& other_template) {
+  // A glob without {{ namespace }} does not assign its tenants to a particular namespace.
+  if (other_template.literal()) return std::nullopt;
+  // Two sample namespaces are tried: "web", and a name that fits `other_template`, such as
+  // "web-dev".
+  for (const std::string& owner : {std::string("web"), example_tenant(other_template, "web")}) {
     if (!has_dns_label_form(owner)) continue;
     const std::string tenant = example_tenant(name_template, owner);
-    if (const auto rival_owner = other_owner(tenant, owner, rival))
-      return SharedTenant{.name = tenant, .owner = owner, .other_owner = *rival_owner};
+    if (const auto other_namespace = find_other_owner(tenant, owner, other_template))
+      return SharedTenant{.name = tenant, .owner = owner, .other_owner = *other_namespace};
   }
   return std::nullopt;
 }
@@ -102,8 +103,8 @@ void warn_of_shared_tenants(const Location& allow, std::span<const ValueTemplate
   constexpr std::size_t max_compared_templates = 10;
   templates = templates.first(std::min(templates.size(), max_compared_templates));
   for (const ValueTemplate& name_template : templates)
-    for (const ValueTemplate& rival : templates)
-      if (const auto shared = tenant_shared_by(name_template, rival))
+    for (const ValueTemplate& other_template : templates)
+      if (const auto shared = find_shared_tenant(name_template, other_template))
         return allow.warning(code::policy_no_effect,
                              "the namespaces " + in_quotes(shared->owner) + " and " +
                                  in_quotes(shared->other_owner) + " could both write the tenant " +
@@ -116,7 +117,7 @@ void warn_of_shared_tenants(const Location& allow, std::span<const ValueTemplate
 
 void read_allowed_names(const Section& tenant_ids, TenantNameRules& names) {
   const Location* allow = tenant_ids.find("allow");
-  // A list without a template is read as plain globs, which hold in every namespace.
+  // A list without templates is read as plain globs, which apply in every namespace.
   const auto has_template = [](const Location& item) {
     return item.node.text().find("{{") != std::string::npos;
   };

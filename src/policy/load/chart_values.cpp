@@ -35,12 +35,13 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A PolicyTree is an editable YAML node. Its member `from` says whether the node has a position in
-// the user's file. An error in a node without a position is reported at the node's parent.
+// A PolicyTree is an editable YAML node. Its member `from` indicates whether the node has a
+// position in the user's file. An error in a node without a position is reported at the node's
+// parent.
 constexpr PolicyTree::From with_positions = PolicyTree::From::file;
 constexpr PolicyTree::From without_positions = PolicyTree::From::preset;
 
-// Returns a piece of YAML that the chart's template writes itself.
+// Returns a piece of YAML that is hard-coded in the chart's template.
 const PolicyTree& chart_constant(std::string_view key) {
   static const auto document =
       yaml::read(
@@ -52,17 +53,17 @@ const PolicyTree& chart_constant(std::string_view key) {
   return *tree.find(key);
 }
 
-// Returns the text that the chart writes for a boolean under this key. Helm reads an unquoted `off`
-// as false, so for a mode the chart turns false back into "off".
+// Returns the node that the chart renders for a boolean under this key. Helm reads an unquoted
+// `off` as false, so for a mode the chart turns false back into "off".
 yaml::Node rendered_boolean(std::string_view key, bool is_true) {
   if (is_true) return chart_constant("true").value;
   const bool is_mode_key = key == "mode" || key.ends_with("Mode");
   return chart_constant(is_mode_key ? "off" : "false").value;
 }
 
-// Returns the value as Helm reads it: with YAML's merge keys (<<) applied, and with words such as
-// yes and no as booleans. `key` is empty for the root and for an item of a list.
-PolicyTree as_helm_reads(const yaml::Value& value, const yaml::Node& key, PolicyTree::From from) {
+// Converts a value to a tree as Helm would read it: with YAML's merge keys (<<) applied, and with
+// words such as yes and no as booleans. `key` is empty for the root and for an item of a list.
+PolicyTree to_helm_tree(const yaml::Value& value, const yaml::Node& key, PolicyTree::From from) {
   PolicyTree tree{.key = key, .value = value.source, .from = from, .children = {}};
   if (const bool* is_true = std::get_if<bool>(&value.scalar)) {
     // A constant replaces the user's word. The constant has no position in the user's file, so the
@@ -72,9 +73,9 @@ PolicyTree as_helm_reads(const yaml::Value& value, const yaml::Node& key, Policy
     if (from == with_positions) tree.replaced_word_at = (key ? key : value.source).written_at();
   }
   for (const yaml::Value& item : value.items)
-    tree.children.push_back(as_helm_reads(item, yaml::Node(), from));
+    tree.children.push_back(to_helm_tree(item, yaml::Node(), from));
   for (const yaml::Member& member : value.members)
-    tree.children.push_back(as_helm_reads(member.value, member.written, from));
+    tree.children.push_back(to_helm_tree(member.value, member.written, from));
   return tree;
 }
 
@@ -87,7 +88,7 @@ bool has_content(const PolicyTree* value) {
          (!is_left_empty(value->value) && !is_one_of(value->value.text(), {"", "false"}));
 }
 
-const yaml::Value* value_below(const yaml::Value& root, std::initializer_list<const char*> path) {
+const yaml::Value* find_at_path(const yaml::Value& root, std::initializer_list<const char*> path) {
   const yaml::Value* value = &root;
   for (const char* key : path) value = value == nullptr ? nullptr : find_member(*value, key);
   return value;
@@ -95,15 +96,15 @@ const yaml::Value* value_below(const yaml::Value& root, std::initializer_list<co
 
 // Returns the chart values in a values file, a Flux HelmRelease or an Argo CD Application.
 // Returns null unless they have the mapping `policy`.
-const yaml::Value* chart_values_in(const yaml::Value& root) {
-  std::vector candidates{&root, value_below(root, {"spec", "values"}),
-                         value_below(root, {"spec", "source", "helm", "valuesObject"})};
-  if (const yaml::Value* sources = value_below(root, {"spec", "sources"}))
+const yaml::Value* find_chart_values(const yaml::Value& root) {
+  std::vector candidates{&root, find_at_path(root, {"spec", "values"}),
+                         find_at_path(root, {"spec", "source", "helm", "valuesObject"})};
+  if (const yaml::Value* sources = find_at_path(root, {"spec", "sources"}))
     for (const yaml::Value& source : sources->items) {
       // Another chart of the Application may have a value named `policy` too.
       const yaml::Value* chart = find_member(source, "chart");
       if (chart == nullptr || (chart->source && chart->source.text().ends_with("tempo-admission")))
-        candidates.push_back(value_below(source, {"helm", "valuesObject"}));
+        candidates.push_back(find_at_path(source, {"helm", "valuesObject"}));
     }
   for (const yaml::Value* values : candidates) {
     const yaml::Value* policy = values == nullptr ? nullptr : find_member(*values, "policy");
@@ -114,7 +115,7 @@ const yaml::Value* chart_values_in(const yaml::Value& root) {
 
 // Returns a warning for each key, such as `tenants`, that belongs below `policy` but is written at
 // the top of the values. `mode` is valid there, because the chart has a value of that name.
-Diagnostics keys_beside_policy(const yaml::Value& chart_values) {
+Diagnostics find_misplaced_policy_keys(const yaml::Value& chart_values) {
   Diagnostics warnings;
   for (const yaml::Member& member : chart_values.members) {
     const std::string key(member.written.text());
@@ -129,22 +130,22 @@ Diagnostics keys_beside_policy(const yaml::Value& chart_values) {
 // Reads the `mode` at the top of the values. Helm turns an unquoted `off` into false, so false
 // means off.
 void read_chart_mode(const yaml::Value& chart_values, PolicyOfValues& rendered) {
-  const yaml::Value* written = find_member(chart_values, "mode");
-  if (written == nullptr) return;
-  const bool* flag = std::get_if<bool>(&written->scalar);
-  const std::string_view word = flag != nullptr && !*flag ? "off" : written->source.text();
+  const yaml::Value* mode_value = find_member(chart_values, "mode");
+  if (mode_value == nullptr) return;
+  const bool* flag = std::get_if<bool>(&mode_value->scalar);
+  const std::string_view word = flag != nullptr && !*flag ? "off" : mode_value->source.text();
   for (const Mode mode : {Mode::off, Mode::audit, Mode::warn, Mode::enforce})
     if (word == to_string(mode)) rendered.chart.mode = mode;
   rendered.chart.has_invalid_mode = !rendered.chart.mode;
   if (rendered.chart.has_invalid_mode)
     rendered.warnings.push_back(
-        diagnostic(code::policy_no_effect, written->source.position(),
+        diagnostic(code::policy_no_effect, mode_value->source.position(),
                    in_quotes(word) + " is not a mode, so Helm refuses these values",
                    "write enforce, warn, audit or off", "mode"));
 }
 
 // Returns `readConfigMaps.enabled`, or nullopt unless the user set it to a boolean.
-std::optional<bool> written_read_config_maps(const yaml::Value& chart_values) {
+std::optional<bool> read_config_maps_setting(const yaml::Value& chart_values) {
   const yaml::Value* section = find_member(chart_values, "readConfigMaps");
   const yaml::Value* enabled = section == nullptr ? nullptr : find_member(*section, "enabled");
   const bool* is_enabled = enabled == nullptr ? nullptr : std::get_if<bool>(&enabled->scalar);
@@ -152,7 +153,7 @@ std::optional<bool> written_read_config_maps(const yaml::Value& chart_values) {
 }
 
 // Returns the names of the webhook's selectors for which the values set a requirement.
-std::vector<std::string> written_selectors(const yaml::Value& chart_values) {
+std::vector<std::string> list_configured_selectors(const yaml::Value& chart_values) {
   const auto has_requirements = [](const yaml::Member& member) {
     return !member.value.members.empty() || !member.value.items.empty();
   };
@@ -164,26 +165,26 @@ std::vector<std::string> written_selectors(const yaml::Value& chart_values) {
   return names;
 }
 
-tl::unexpected<Diagnostic> bad_chart_value(const PolicyTree& value, const std::string& why) {
+tl::unexpected<Diagnostic> bad_chart_value(const PolicyTree& value, const std::string& complaint) {
   return tl::unexpected(diagnostic(code::policy_bad_value, value.key.position(),
-                                   "policy." + std::string(value.name()) + ' ' + why));
+                                   "policy." + std::string(value.name()) + ' ' + complaint));
 }
 
 // Merges the settings into the policy, at every depth. Returns false if the policy already has a
 // different value for some setting.
-bool add_settings(const PolicyTree& settings, PolicyTree& policy) {
+bool merge_settings(const PolicyTree& settings, PolicyTree& policy) {
   for (const PolicyTree& setting : settings.children) {
     PolicyTree* existing = policy.find(setting.name());
     if (existing == nullptr)
       policy.children.push_back(setting);
-    else if (existing->value.text() != setting.value.text() || !add_settings(setting, *existing))
+    else if (existing->value.text() != setting.value.text() || !merge_settings(setting, *existing))
       return false;
   }
   return true;
 }
 
 // Copies one policy value into the policy, or fails if the value cannot be used.
-Result<void, Diagnostic> add_value(const PolicyTree& value, PolicyTree& policy) {
+Result<void, Diagnostic> add_policy_value(const PolicyTree& value, PolicyTree& policy) {
   if (value.name() == "existingConfigMap")
     return bad_chart_value(value, "has the policy; give its policy.yaml instead");
   if (value.name() == "extends")
@@ -201,16 +202,16 @@ Result<void, Diagnostic> add_value(const PolicyTree& value, PolicyTree& policy) 
 }
 
 // Copies the policy values into the policy, and fails if they contradict it.
-Result<void, Diagnostic> add_values(const PolicyTree& policy_values, PolicyTree& policy) {
+Result<void, Diagnostic> add_policy_values(const PolicyTree& policy_values, PolicyTree& policy) {
   for (const PolicyTree& value : policy_values.children) {
     if (!has_content(&value)) continue;
     // These values instruct the chart, and are not keys of a policy file.
     if (is_one_of(value.name(), {"preset", "inline", "valuesSecret", "refuseLosses"})) continue;
-    if (auto added = add_value(value, policy); !added) return added;
+    if (auto added = add_policy_value(value, policy); !added) return added;
   }
   // `refuseLosses` is short for two settings: `lossMode: enforce`, and lost traces as an error.
   if (const PolicyTree* value = policy_values.find("refuseLosses");
-      has_content(value) && !add_settings(chart_constant("refuseLosses"), policy))
+      has_content(value) && !merge_settings(chart_constant("refuseLosses"), policy))
     return bad_chart_value(
         *value, "contradicts the policy's lossMode or its severity of change/loses-traces");
   if (policy_values.text_of("preset") == "recommended" &&
@@ -227,7 +228,7 @@ Result<PolicyOfValues, Diagnostic> policy_from_preset(const PolicyTree& policy_v
   PolicyTree policy = chart_constant("head");
   if (const PolicyTree* preset = policy_values.find("preset"); has_content(preset))
     policy.find("extends")->value = preset->value;
-  return add_values(policy_values, policy).map([&] {
+  return add_policy_values(policy_values, policy).map([&] {
     return PolicyOfValues{.flat =
                               FlatPolicy(policy, policy_values.value.position(), limits.max_bytes)};
   });
@@ -247,7 +248,7 @@ Result<PolicyOfValues, Diagnostic> policy_from_inline(const PolicyTree& policy_v
       document->more_documents())
     return bad_chart_value(inline_entry, "must be the text of one policy file");
   PolicyTree policy = tree_of(document->root(), with_positions);
-  return add_values(policy_values, policy).map([&] {
+  return add_policy_values(policy_values, policy).map([&] {
     return PolicyOfValues{.flat = FlatPolicy(policy, {.line = 1, .column = 1}, limits.max_bytes),
                           .lines_before = inline_entry.key.position().line};
   });
@@ -255,22 +256,22 @@ Result<PolicyOfValues, Diagnostic> policy_from_inline(const PolicyTree& policy_v
 
 Result<PolicyOfValues, Diagnostic> policy_from_inline_or_preset(const yaml::Value& policy_values,
                                                                 const yaml::Limits& limits) {
-  const PolicyTree tree = as_helm_reads(policy_values, yaml::Node(), with_positions);
+  const PolicyTree tree = to_helm_tree(policy_values, yaml::Node(), with_positions);
   if (!has_content(tree.find("inline"))) return policy_from_preset(tree, limits);
   // A position in the values file would be mistaken for a position in the inline text, so the
   // policy values are read again without positions.
-  return policy_from_inline(as_helm_reads(policy_values, yaml::Node(), without_positions), limits);
+  return policy_from_inline(to_helm_tree(policy_values, yaml::Node(), without_positions), limits);
 }
 
-Result<PolicyOfValues, Diagnostic> policy_of_chart_values(const yaml::Value& chart_values,
-                                                          const yaml::Limits& limits) {
+Result<PolicyOfValues, Diagnostic> render_policy_from_values(const yaml::Value& chart_values,
+                                                             const yaml::Limits& limits) {
   auto rendered = policy_from_inline_or_preset(*find_member(chart_values, "policy"), limits);
   if (!rendered) return rendered;
-  rendered->warnings = keys_beside_policy(chart_values);
-  add_refused_values(*find_member(chart_values, "policy"), rendered->warnings);
+  rendered->warnings = find_misplaced_policy_keys(chart_values);
+  warn_of_values_refused_by_helm(*find_member(chart_values, "policy"), rendered->warnings);
   read_chart_mode(chart_values, *rendered);
-  rendered->chart.reads_config_maps = written_read_config_maps(chart_values);
-  rendered->chart.selectors = written_selectors(chart_values);
+  rendered->chart.reads_config_maps = read_config_maps_setting(chart_values);
+  rendered->chart.selectors = list_configured_selectors(chart_values);
   return rendered;
 }
 
@@ -288,11 +289,12 @@ void merge_as_helm(const yaml::Value& later, yaml::Value& merged) {
   }
 }
 
-// A file beside others need not have the key `policy`.
-Result<yaml::Value, Diagnostic> chart_values_of_file(const yaml::Node& root) {
+// Returns the chart values in one of several files that are being merged. Such a file need not have
+// the key `policy`.
+Result<yaml::Value, Diagnostic> extract_chart_values(const yaml::Node& root) {
   auto file = yaml::to_value(root);
   if (!file) return file;
-  if (const yaml::Value* chart_values = chart_values_in(*file)) return *chart_values;
+  if (const yaml::Value* chart_values = find_chart_values(*file)) return *chart_values;
   if (is_left_empty(root) ||
       (file->kind == yaml::NodeKind::mapping && find_member(*file, "kind") == nullptr))
     return file;
@@ -307,31 +309,31 @@ Result<yaml::Value, Diagnostic> chart_values_of_file(const yaml::Node& root) {
 std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(const yaml::Node& root,
                                                                    const yaml::Limits& limits) {
   const auto root_value = yaml::to_value(root);
-  const yaml::Value* chart_values = root_value ? chart_values_in(*root_value) : nullptr;
+  const yaml::Value* chart_values = root_value ? find_chart_values(*root_value) : nullptr;
   if (chart_values == nullptr) return std::nullopt;
-  return policy_of_chart_values(*chart_values, limits);
+  return render_policy_from_values(*chart_values, limits);
 }
 
 Result<PolicyOfValues, Diagnostic> policy_of_merged_values(const std::vector<yaml::Node>& roots,
                                                            const yaml::Limits& limits) {
   yaml::Value merged{.kind = yaml::NodeKind::mapping, .members = {}};
-  std::vector<PolicyTree> policy_of_each;
+  std::vector<PolicyTree> policy_per_file;
   for (const yaml::Node& root : roots) {
-    const auto chart_values = chart_values_of_file(root);
+    const auto chart_values = extract_chart_values(root);
     if (!chart_values) return tl::unexpected(chart_values.error());
     merge_as_helm(*chart_values, merged);
     if (const yaml::Value* policy = find_member(*chart_values, "policy"))
-      policy_of_each.push_back(as_helm_reads(*policy, yaml::Node(), with_positions));
+      policy_per_file.push_back(to_helm_tree(*policy, yaml::Node(), with_positions));
   }
-  if (chart_values_in(merged) != &merged)
+  if (find_chart_values(merged) != &merged)
     return tl::unexpected(diagnostic(
         code::policy_missing_key, {}, "the merged values have no mapping 'policy'",
         "give the file with your policy too; a later 'policy' without a value removes it"));
-  auto rendered = policy_of_chart_values(merged, limits);
+  auto rendered = render_policy_from_values(merged, limits);
   if (!rendered) return rendered;
   const PolicyTree merged_policy =
-      as_helm_reads(*find_member(merged, "policy"), yaml::Node(), with_positions);
-  for (const PolicyTree& earlier : policy_of_each)
+      to_helm_tree(*find_member(merged, "policy"), yaml::Node(), with_positions);
+  for (const PolicyTree& earlier : policy_per_file)
     warn_of_dropped_values(earlier, merged_policy, rendered->warnings);
   return rendered;
 }

@@ -20,15 +20,14 @@
 namespace tempo_admission::policy {
 
 struct PolicyOfValues {
-  // This is the rendered policy as YAML text. It maps each of its positions back to what the user
-  // wrote.
+  // The rendered policy as YAML text, with a map from its positions back to the user's file.
   FlatPolicy flat;
-  // The value `policy.inline` may hold a whole policy file as a string. The mapped positions then
-  // count from the start of that string. Adding this number gives the line in the values file.
+  // The value `policy.inline` may hold a whole policy file as a string. Positions in `flat` are
+  // then relative to that string, and adding this offset gives the line in the values file.
   std::uint32_t lines_before = 0;
-  // These warn of misplaced or invalid values, at their positions in the values file.
+  // Warnings about misplaced or invalid values, with their positions in the values file.
   Diagnostics warnings = {};
-  // These are the values outside `policy` that change what the webhook does, such as `mode`.
+  // The values outside `policy` that affect the webhook, such as `mode`.
   ChartSettings chart = {};
 };
 
@@ -40,8 +39,8 @@ struct PolicyOfValues {
 [[nodiscard]] std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(
     const yaml::Node& root, const yaml::Limits& limits);
 
-// Does the same for several files in the order of Helm's --values, and warns of what a later one
-// drops.
+// Merges several values files in order, as Helm's --values does, and renders the policy. Warns
+// about rules and limits that a later file drops.
 [[nodiscard]] Result<PolicyOfValues, Diagnostic> policy_of_merged_values(
     const std::vector<yaml::Node>& roots, const yaml::Limits& limits);
 

@@ -17,9 +17,9 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether `later` makes each demand of the limit, on the same field, tenants and
-// namespaces.
-bool takes_place_of(const PolicyTree& limit, const PolicyTree& later) {
+// Returns whether `later` has the same field, tenants and namespaces as `limit`, and sets each
+// constraint (such as min or max) that `limit` sets. The constraints' values may differ.
+bool is_superseded_by(const PolicyTree& limit, const PolicyTree& later) {
   const auto text_under = [](const PolicyTree& mapping, std::string_view key) {
     const PolicyTree* entry = mapping.find(key);
     return entry == nullptr ? "" : sorted_text(*entry);
@@ -31,19 +31,20 @@ bool takes_place_of(const PolicyTree& limit, const PolicyTree& later) {
   });
 }
 
-const PolicyTree* entry_of(const PolicyTree* mapping, std::string_view key) {
+const PolicyTree* find_entry_or_null(const PolicyTree* mapping, std::string_view key) {
   return mapping == nullptr ? nullptr : mapping->find(key);
 }
 
 // Returns the first item of the list that passes the test, or null. The list may be null.
-const PolicyTree* find_item(const PolicyTree* list, const auto& is_wanted) {
+const PolicyTree* find_item(const PolicyTree* list, const auto& predicate) {
   if (list == nullptr) return nullptr;
-  const auto found = std::ranges::find_if(list->children, is_wanted);
+  const auto found = std::ranges::find_if(list->children, predicate);
   return found == list->children.end() ? nullptr : &*found;
 }
 
-// Returns whether `later` still covers all that `earlier` does. Its lists may have more items, and
-// it may have another mode, date or the like, because that is a change which the user has written.
+// Returns whether `later` still contains everything in `earlier`. Its lists may have more items.
+// The keys mode, until, reason and percent may differ, because the user has changed those on
+// purpose.
 bool is_covered_by(const PolicyTree& earlier, const PolicyTree& later) {
   if (earlier.is(yaml::NodeKind::sequence))
     return std::ranges::all_of(earlier.children, [&](const PolicyTree& item) {
@@ -57,11 +58,12 @@ bool is_covered_by(const PolicyTree& earlier, const PolicyTree& later) {
   });
 }
 
-// Compares one list of the earlier file with the list that has replaced it. In each function,
-// `later` is null if nothing has taken the place of the first argument.
-class ReplacedList {
+// Compares a list of the earlier file with the list that replaces it, and warns about dropped
+// items. In each method, `later` is the counterpart of the first argument, or null if there is
+// none.
+class ReplacedListComparison {
  public:
-  ReplacedList(std::string path, Diagnostics& warnings)
+  ReplacedListComparison(std::string path, Diagnostics& warnings)
       : path_(std::move(path)), warnings_(warnings) {}
 
   void compare(const PolicyTree& list, const PolicyTree* later) {
@@ -75,31 +77,33 @@ class ReplacedList {
   }
 
  private:
-  // `owner` says where an inner list is, as in " in 'except' of rule 'overrides'".
-  void compare_items(const PolicyTree& list, const PolicyTree* later, const std::string& owner) {
+  // `owner_suffix` locates a nested list in the warning, for example " in 'except' of rule
+  // 'overrides'".
+  void compare_items(const PolicyTree& list, const PolicyTree* later,
+                     const std::string& owner_suffix) {
     for (const PolicyTree& item : list.children)
       if (find_item(later, std::bind_front(is_covered_by, std::cref(item))) == nullptr)
-        warn(item, "the entry " + flow_text(item) + owner);
+        warn_of_dropped(item, "the entry " + flow_text(item) + owner_suffix);
   }
 
   // Compares the lists at and below this entry of a rule or a limit.
   void compare_inner_lists(const PolicyTree& entry, const PolicyTree* later,
                            const std::string& title) {
-    // A list under `forbidden` may give way to `true`, which forbids every value.
+    // A list under `forbidden` may be replaced by `true`, which forbids every value.
     const bool has_become_scalar = later != nullptr && later->is(yaml::NodeKind::scalar);
     if (entry.is(yaml::NodeKind::sequence) && !has_become_scalar)
       compare_items(entry, later, " in " + in_quotes(entry.name()) + " of " + title);
     if (!entry.is(yaml::NodeKind::mapping)) return;
     for (const PolicyTree& child : entry.children)
-      compare_inner_lists(child, entry_of(later, child.name()), title);
+      compare_inner_lists(child, find_entry_or_null(later, child.name()), title);
   }
 
   void compare_limits(const PolicyTree& limits, const PolicyTree* later) {
     for (const PolicyTree& limit : limits.children) {
       const PolicyTree* successor =
-          find_item(later, std::bind_front(takes_place_of, std::cref(limit)));
+          find_item(later, std::bind_front(is_superseded_by, std::cref(limit)));
       if (successor == nullptr) {
-        warn(limit, "the limit " + flow_text(limit));
+        warn_of_dropped(limit, "the limit " + flow_text(limit));
         continue;
       }
       for (const PolicyTree& entry : limit.children)
@@ -109,19 +113,19 @@ class ReplacedList {
 
   void compare_rule(const PolicyTree& rule, const PolicyTree* later) {
     const std::string title = "rule " + in_quotes(rule.text_of("name"));
-    if (later == nullptr) warn(rule, "your " + title);
+    if (later == nullptr) warn_of_dropped(rule, "your " + title);
     for (const PolicyTree& entry : rule.children) {
-      const PolicyTree* successor = entry_of(later, entry.name());
+      const PolicyTree* successor = find_entry_or_null(later, entry.name());
       if (entry.name() == "limits")
         compare_limits(entry, successor);
       else if (successor != nullptr)
         compare_inner_lists(entry, successor, title);
       else if (later != nullptr)
-        warn(rule, in_quotes(entry.name()) + " of " + title);
+        warn_of_dropped(rule, in_quotes(entry.name()) + " of " + title);
     }
   }
 
-  void warn(const PolicyTree& item, const std::string& subject) {
+  void warn_of_dropped(const PolicyTree& item, const std::string& subject) {
     warnings_.push_back(diagnostic(
         code::policy_no_effect, item.value.position(),
         subject + " is dropped, because a later file replaces the list " + in_quotes(path_),
@@ -132,13 +136,15 @@ class ReplacedList {
   Diagnostics& warnings_;
 };
 
-// Helm merges mappings, so this descends through them to the lists. `prefix` ends with a dot.
+// Helm merges mappings, so this function descends through them until it reaches the lists. `prefix`
+// is the path so far, and is empty or ends with a dot.
 void compare_mappings(const PolicyTree& earlier, const PolicyTree* merged,
                       const std::string& prefix, Diagnostics& warnings) {
   for (const PolicyTree& entry : earlier.children) {
     const std::string path = prefix + std::string(entry.name());
-    const PolicyTree* later = entry_of(merged, entry.name());
-    if (entry.is(yaml::NodeKind::sequence)) ReplacedList(path, warnings).compare(entry, later);
+    const PolicyTree* later = find_entry_or_null(merged, entry.name());
+    if (entry.is(yaml::NodeKind::sequence))
+      ReplacedListComparison(path, warnings).compare(entry, later);
     if (entry.is(yaml::NodeKind::mapping)) compare_mappings(entry, later, path + '.', warnings);
   }
 }

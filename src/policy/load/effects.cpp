@@ -1,5 +1,5 @@
-// Builds the summary that tells a user all that a policy can refuse or patch. Each row of the
-// summary has a name, a mode, namespaces and an action:
+// Builds the summary of everything that a policy can refuse or patch. Each row of the summary has a
+// name, a mode, namespaces and an action:
 //
 //   tenants/overrides: enforce in all: refuses a bad overrides.yaml
 //
@@ -44,12 +44,13 @@ namespace {
 
 // A row's action starts with a verb that depends on the mode: off, audit, warn or enforce.
 using Verbs = std::array<std::string_view, mode_count>;
-constexpr Verbs refusing{"ignores", "records", "warns of", "refuses"};
-constexpr Verbs adding{"does not add", "records that it would add", "warns that it would add",
-                       "adds"};
-constexpr Verbs only_checking{"ignores", "checks", "checks", "checks"};
+constexpr Verbs refusal_verbs{"ignores", "records", "warns of", "refuses"};
+constexpr Verbs addition_verbs{"does not add", "records that it would add",
+                               "warns that it would add", "adds"};
+constexpr Verbs check_only_verbs{"ignores", "checks", "checks", "checks"};
 
-const std::vector<kube::Operation> writes{kube::Operation::create, kube::Operation::update};
+const std::vector<kube::Operation> write_operations{kube::Operation::create,
+                                                    kube::Operation::update};
 
 // An empty list of globs matches every name.
 const Globs every_namespace = Globs();
@@ -58,18 +59,19 @@ Globs star_if_empty(const Globs& globs) {
   return globs.empty() ? Globs{"*"} : globs;
 }
 
-// A minimum does not hold for the defaults. Returns words to follow the limit's path.
-std::string breach_by_default(const Limit& limit) {
+// Describes how Tempo's defaults can violate the limit, as a phrase to append to the limit's path.
+// A minimum does not apply to the defaults.
+std::string describe_defaults_violation(const Limit& limit) {
   if (!limit.max) return " not as allowed";
   return limit.listed_values() == 0 ? " above the maximum" : " above the maximum or not as allowed";
 }
 
-// Some checks, such as the check for lost traces, run only where a text rule reads Tempo's files.
-// A coverage says where that is, so that the row of such a check does not promise too much.
+// Some checks, such as the check for lost traces, run only where a TextRule reads Tempo's files. A
+// FileCoverage describes where that is, so that the check's row does not promise too much.
 struct FileCoverage {
   Globs namespaces = every_namespace;
   bool is_partial = false;     // A rule may skip some updates even in these namespaces.
-  std::string only_file = {};  // If this is set, the row says that it is about this file only.
+  std::string only_file = {};  // If set, the row mentions that it applies only to this file.
 
   [[nodiscard]] std::string row_suffix() const {
     const std::string in_file = only_file.empty() ? "" : ", in " + only_file;
@@ -81,18 +83,18 @@ struct FileCoverage {
 
 // Returns whether the filter may skip some updates within its namespaces. A selector usually has
 // one requirement, for Tempo's label, so it counts as narrower only if it has more.
-bool leaves_updates_out(const ObjectFilter& filter) {
+bool may_skip_updates(const ObjectFilter& filter) {
   return !filter.names.empty() || filter.chart || !filter.skip_when_label.empty() ||
          filter.selector.requirements.size() > 1 || !covers(filter, kube::Operation::update);
 }
 
 // Returns where the rules check files of this format, or nullopt if no rule does.
-std::optional<FileCoverage> coverage_of(TextFormat format, const Model& model) {
+std::optional<FileCoverage> find_file_coverage(TextFormat format, const Model& model) {
   Globs fully_checked;
   Globs partly_checked;
   for (const TextRule& rule : model.texts) {
     if (rule.format != format || rule.mode == Mode::off) continue;
-    Globs& checked = leaves_updates_out(rule.filter) ? partly_checked : fully_checked;
+    Globs& checked = may_skip_updates(rule.filter) ? partly_checked : fully_checked;
     std::ranges::copy(star_if_empty(rule.filter.namespaces), std::back_inserter(checked));
   }
   if (fully_checked.empty() && partly_checked.empty()) return std::nullopt;
@@ -107,9 +109,9 @@ std::optional<FileCoverage> coverage_of(TextFormat format, const Model& model) {
 
 // Tempo has two files: the tenants' overrides, and tempo.yaml. Returns a coverage for each checked
 // file, or a single coverage if both files are checked alike.
-std::vector<FileCoverage> coverages_of_files(const Model& model) {
-  auto overrides = coverage_of(TextFormat::overrides, model);
-  auto config = coverage_of(TextFormat::config, model);
+std::vector<FileCoverage> find_all_file_coverages(const Model& model) {
+  auto overrides = find_file_coverage(TextFormat::overrides, model);
+  auto config = find_file_coverage(TextFormat::config, model);
   if (overrides && overrides == config) return {*overrides};
   std::vector<FileCoverage> coverages;
   if (overrides) {
@@ -124,8 +126,9 @@ std::vector<FileCoverage> coverages_of_files(const Model& model) {
 }
 
 // Returns globs for the names that match both lists, or nullopt if there are none. Two globs may
-// overlap only in part, as "a*" and "*b" do. The glob from `inner` then stands for the overlap.
-std::optional<Globs> common_globs(const Globs& outer, const Globs& inner) {
+// overlap only in part, as "a*" and "*b" do. The overlap is then approximated by the glob from
+// `inner`.
+std::optional<Globs> intersect_globs(const Globs& outer, const Globs& inner) {
   if (outer.empty() || inner.empty()) return outer.empty() ? inner : outer;
   Globs common;
   for (const std::string& outer_glob : outer)
@@ -151,11 +154,12 @@ std::vector<NamespaceMode> namespace_ceilings_of(const Model& model) {
   return ceilings;
 }
 
-// Holds the namespaces of each mode as a row names them, with the strictest mode first.
+// Maps each mode to the namespace names that its row shows. The strictest mode comes first.
 using NamespacesByMode = std::map<Mode, Globs, std::greater<>>;
 
-// Splits the namespaces that match `glob` by what the ceilings leave of `mode`, and adds each part
-// to `namespaces_by_mode`. If "*-dev" is capped at audit, a rule in enforce is split like this:
+// Splits the namespaces that match `glob` by their effective mode, which is `mode` capped by
+// `ceilings`, and adds each part to `namespaces_by_mode`. If "*-dev" is capped at audit, a rule in
+// enforce is split like this:
 //
 //   glob       in audit              in enforce
 //   shop                             shop
@@ -164,7 +168,7 @@ using NamespacesByMode = std::map<Mode, Globs, std::greater<>>;
 void split_by_mode(const std::string& glob, Mode mode, const std::vector<NamespaceMode>& ceilings,
                    NamespacesByMode& namespaces_by_mode) {
   const Globs selected{glob};
-  std::string remainder = glob;  // This names the namespaces that no ceiling has taken yet.
+  std::string remainder = glob;  // Describes the namespaces that no ceiling has matched yet.
   for (const NamespaceMode& ceiling : ceilings) {
     if (!may_overlap(ceiling.namespaces, selected)) continue;
     Globs& parts = namespaces_by_mode[under_ceiling(mode, ceiling.mode)];
@@ -179,10 +183,9 @@ void split_by_mode(const std::string& glob, Mode mode, const std::vector<Namespa
   }
 }
 
-// A Refusal is one kind of write that a rule would refuse, such as a value "above 50MB". The policy
-// can weaken a refusal, for example by suppressing its finding. A Weakening has the resulting
-// ceiling, and words for the end of the row, such as ", only on CREATE". The refusals of a limit
-// share a row if they are weakened alike.
+// The refusals of one limit that are weakened in the same way, and therefore share a row. A Refusal
+// is one kind of write that a rule would refuse, such as a value "above 50MB". The policy can
+// weaken a refusal, for example by suppressing its finding.
 struct RefusalGroup {
   Weakening weakening;
   std::vector<std::string> descriptions;
@@ -195,19 +198,19 @@ class EffectList {
       : model_(model), now_(now), ceilings_(namespace_ceilings_of(model)) {}
 
   std::vector<PolicyEffect> rows() && {
-    for (const ServiceRule& rule : model_.services) add_service_rule(rule);
+    for (const ServiceRule& rule : model_.services) add_service_rule_rows(rule);
     // `rule_names` lists the rules for Services first, and then the text rules.
     for (std::size_t i = 0; i < model_.texts.size(); ++i)
-      add_text_rule(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
+      add_text_rule_rows(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
     // The checks of retention and of lost traces belong to no rule.
-    const std::vector<FileCoverage> coverages = coverages_of_files(model_);
+    const std::vector<FileCoverage> coverages = find_all_file_coverages(model_);
     for (const Limit& limit : model_.retention)
       for (const FileCoverage& coverage : coverages)
-        add_limit("retention", /*rule=*/nullptr, coverage, limit);
-    for (const FileCoverage& coverage : coverages) add_losses(model_.loss_mode, coverage);
-    if (coverages.empty()) add_losses(Mode::off, FileCoverage());
-    add_rollouts("workloads", "a workload that would not start, given --read-configmaps");
-    add_rollouts("operator", "a bad TempoStack or TempoMonolithic");
+        add_limit_rows("retention", /*rule=*/nullptr, coverage, limit);
+    for (const FileCoverage& coverage : coverages) add_loss_rows(model_.loss_mode, coverage);
+    if (coverages.empty()) add_loss_rows(Mode::off, FileCoverage());
+    add_rollout_rows("workloads", "a workload that would not start, given --read-configmaps");
+    add_rollout_rows("operator", "a bad TempoStack or TempoMonolithic");
     return std::move(effects_);
   }
 
@@ -230,7 +233,7 @@ class EffectList {
       const bool is_glob_exempt = !exempt.empty() && includes(exempt, {glob});
       split_by_mode(glob, is_glob_exempt ? Mode::off : mode, ceilings_, namespaces_by_mode);
     }
-    // If the mode is the same everywhere, the row names the namespaces without splitting them.
+    // If the mode is the same everywhere, the row lists the namespaces without splitting them.
     if (namespaces_by_mode.size() == 1)
       namespaces_by_mode.begin()->second = namespaces.empty() ? Globs{"all"} : namespaces;
     for (const auto& [local_mode, names] : namespaces_by_mode)
@@ -241,7 +244,7 @@ class EffectList {
                                     ' ' + description});
   }
 
-  void add_service_rule(const ServiceRule& rule) {
+  void add_service_rule_rows(const ServiceRule& rule) {
     const std::string name = "services/" + rule.name;
     const Globs& namespaces = rule.filter.namespaces;
     std::vector<std::string> keys;
@@ -249,107 +252,114 @@ class EffectList {
       for (const AnnotationRule& annotation : *annotations)
         if (!is_one_of(annotation.key, keys)) keys.push_back(annotation.key);
     // A service rule always covers CREATE or UPDATE, so its operations never lower its mode.
-    const std::string when = weakening_by_operations(writes, rule.filter).words;
+    const std::string operations_suffix =
+        weakening_by_operations(write_operations, rule.filter).explanation;
     // Every selected Service is checked for mistakes in well-known annotations, such as those of
     // Prometheus. For a rule that adds no annotation, that check is the only effect.
     if (keys.empty())
-      return add_rows(name, rule.mode, namespaces, only_checking, "well-known annotations" + when);
-    add_rows(name, rule.mode, namespaces, adding, first_few(keys, max_listed_names) + when);
+      return add_rows(name, rule.mode, namespaces, check_only_verbs,
+                      "well-known annotations" + operations_suffix);
+    add_rows(name, rule.mode, namespaces, addition_verbs,
+             first_few(keys, max_listed_names) + operations_suffix);
     std::vector<Refusal> refusals = refusals_of(rule);
-    // Only an `exact` rule refuses another value by itself, and only a `required` rule refuses a
-    // missing annotation. Other rules do so if the policy raises the finding to an error.
+    // By default, only an `exact` rule refuses a different value, and only a `required` rule
+    // refuses a missing annotation. Other rules do so if the policy raises the finding to an error.
     if (!rule.is_exact && is_error(code::service_different_value))
       refusals.push_back({.finding = &code::service_different_value,
                           .what = "a Service with another value",
-                          .operations = writes});
+                          .operations = write_operations});
     if (!rule.required && is_error(code::service_missing_annotation))
       refusals.push_back({.finding = &code::service_missing_annotation,
                           .what = "a Service that was not patched",
-                          .operations = writes});
-    add_refusals(name, rule, refusals);
+                          .operations = write_operations});
+    add_refusal_rows(name, rule, refusals);
   }
 
-  void add_text_rule(const TextRule& rule, std::string_view section) {
+  void add_text_rule_rows(const TextRule& rule, std::string_view section) {
     const std::string name = std::string(section) + '/' + rule.name;
     const Globs& namespaces = rule.filter.namespaces;
-    // A text rule may cover only DELETE. It then sees no written file, and the ceiling is off.
-    const auto [ceiling, when] = weakening_by_operations(writes, rule.filter);
+    // A TextRule may cover only DELETE. It then never checks a new file, so its ceiling is off.
+    const auto [ceiling, operations_suffix] =
+        weakening_by_operations(write_operations, rule.filter);
     add_rows(
-        name, under_ceiling(rule.mode, ceiling), namespaces, refusing,
+        name, under_ceiling(rule.mode, ceiling), namespaces, refusal_verbs,
         "a bad " + first_few(rule.keys, max_listed_names) +
             (rule.filter.names.empty() ? ""
                                        : " in " + first_few(rule.filter.names, max_listed_names)) +
-            when);
+            operations_suffix);
     for (const Limit& limit : rule.limits)
-      add_limit(name, &rule, {.namespaces = namespaces}, limit);
-    if (rule.format == TextFormat::overrides) add_defaults(name, rule);
-    add_refusals(name, rule, refusals_of_names(rule));
-    add_refusals(name, rule, refusals_of_changes(rule));
+      add_limit_rows(name, &rule, {.namespaces = namespaces}, limit);
+    if (rule.format == TextFormat::overrides) add_rows_for_limited_defaults(name, rule);
+    add_refusal_rows(name, rule, refusals_of_names(rule));
+    add_refusal_rows(name, rule, refusals_of_changes(rule));
   }
 
   // Tenants get default settings from tempo.yaml, so some limits on tenants also restrict those
-  // defaults. Adds the rows that say so. Limits with the same mode and namespaces share a row.
-  void add_defaults(const std::string& name, const TextRule& rule) {
+  // defaults. Adds the rows for such limits. Limits with the same mode and namespaces share a row.
+  void add_rows_for_limited_defaults(const std::string& name, const TextRule& rule) {
     using ModeAndNamespaces = std::pair<Mode, Globs>;
     std::map<ModeAndNamespaces, std::vector<std::string>> fields_by_row;
     for (const Limit& limit : rule.limits) {
-      // A limit binds the defaults if it sets a max or a list of allowed values for all tenants.
+      // A limit restricts the defaults if it sets a max or a list of allowed values for all
+      // tenants.
       if (!binds_defaults(limit)) continue;
       // An exception adjusts another limit on the same field, so the field is listed already.
       if (limit.is_exception) continue;
-      const auto namespaces = common_globs(rule.filter.namespaces, limit.namespaces);
+      const auto namespaces = intersect_globs(rule.filter.namespaces, limit.namespaces);
       const Mode mode = under_ceiling(limit.mode, rule.mode);
       if (namespaces && mode != Mode::off)
-        fields_by_row[{mode, *namespaces}].push_back(limit.path + breach_by_default(limit));
+        fields_by_row[{mode, *namespaces}].push_back(limit.path +
+                                                     describe_defaults_violation(limit));
     }
     for (const auto& [row, fields] : fields_by_row)
-      add_defaults_rows(name, rule, row.first, row.second, fields);
+      add_rows_for_default_fields(name, rule, row.first, row.second, fields);
   }
 
-  // The limits on `fields` apply in the namespaces `limited`, but they restrict the defaults only
-  // where a rule checks tempo.yaml.
-  void add_defaults_rows(const std::string& name, const TextRule& rule, Mode mode,
-                         const Globs& limited, const std::vector<std::string>& fields) {
-    const FindingInfo& breach = code::configmap_defaults_above_limit;
-    const auto coverage = coverage_of(TextFormat::config, model_);
-    const auto checked = coverage ? common_globs(coverage->namespaces, limited) : std::nullopt;
-    const Globs namespaces = checked.value_or(limited);
-    // Unlike a tenant's breach, a breach by the defaults only warns until the policy makes it an
-    // error. weakening_of() does not know this default severity.
-    const Mode ceiling = checked ? ceiling_by_severity(breach) : Mode::off;
+  // The limits on `fields` apply in `limit_namespaces`, but they restrict the defaults only where a
+  // rule checks tempo.yaml.
+  void add_rows_for_default_fields(const std::string& name, const TextRule& rule, Mode mode,
+                                   const Globs& limit_namespaces,
+                                   const std::vector<std::string>& fields) {
+    const FindingInfo& violation = code::configmap_defaults_above_limit;
+    const auto coverage = find_file_coverage(TextFormat::config, model_);
+    const auto checked_namespaces =
+        coverage ? intersect_globs(coverage->namespaces, limit_namespaces) : std::nullopt;
+    const Globs namespaces = checked_namespaces.value_or(limit_namespaces);
+    // Unlike a violation by a tenant, a violation by the defaults is only a warning unless the
+    // policy makes it an error. weakening_of() does not take this default severity into account.
+    const Mode ceiling = checked_namespaces ? ceiling_by_severity(violation) : Mode::off;
     const Weakening weakening =
-        weakening_of({.finding = &breach, .what = "", .operations = writes},
+        weakening_of({.finding = &violation, .what = "", .operations = write_operations},
                      {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
-    add_rows(
-        name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusing,
-        "defaults with " + first_few(fields, max_listed_names) +
-            (coverage && checked ? coverage->row_suffix() : ", because no rule checks tempo.yaml") +
-            weakening.words);
+    add_rows(name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusal_verbs,
+             "defaults with " + first_few(fields, max_listed_names) +
+                 (coverage && checked_namespaces ? coverage->row_suffix()
+                                                 : ", because no rule checks tempo.yaml") +
+                 weakening.explanation);
   }
 
-  // Adds the rows of each refusal. A RefusalScope says where a refusal applies, and thus which
-  // suppressions can weaken it.
-  void add_refusals(const std::string& name, const Rule& rule,
-                    const std::vector<Refusal>& refusals) {
+  // Adds the rows of each refusal. The rule's filter and namespaces determine which suppressions
+  // can weaken a refusal.
+  void add_refusal_rows(const std::string& name, const Rule& rule,
+                        const std::vector<Refusal>& refusals) {
     const RefusalScope scope{.filter = &rule.filter, .namespaces = rule.filter.namespaces};
     for (const Refusal& refusal : refusals) {
-      const auto [ceiling, words] = weakening_of(refusal, scope, model_, now_);
-      add_rows(name, under_ceiling(rule.mode, ceiling), scope.namespaces, refusing,
-               refusal.what + words);
+      const auto [ceiling, explanation] = weakening_of(refusal, scope, model_, now_);
+      add_rows(name, under_ceiling(rule.mode, ceiling), scope.namespaces, refusal_verbs,
+               refusal.what + explanation);
     }
   }
 
-  // Groups the refusals that are weakened alike.
-  [[nodiscard]] std::vector<RefusalGroup> grouped(const std::vector<Refusal>& refusals,
-                                                  const RefusalScope& scope) const {
+  [[nodiscard]] std::vector<RefusalGroup> group_by_weakening(const std::vector<Refusal>& refusals,
+                                                             const RefusalScope& scope) const {
     std::vector<RefusalGroup> groups;
     Weakening previous;
     for (const Refusal& refusal : refusals) {
       const Weakening weakening = weakening_of(refusal, scope, model_, now_);
       const bool is_like_previous = weakening == previous;
       previous = weakening;
-      // An implied refusal goes without saying after the previous refusal: a limit that refuses
-      // values "above 50MB" also refuses the value for "no limit".
+      // An implied refusal need not be listed after the previous one: a limit that refuses values
+      // "above 50MB" obviously also refuses the value for "no limit".
       if (is_like_previous && refusal.is_implied) continue;
       auto group = std::ranges::find(groups, weakening, &RefusalGroup::weakening);
       if (group == groups.end())
@@ -359,27 +369,29 @@ class EffectList {
     return groups;
   }
 
-  // Adds the rows of one limit. `coverage` says where its files are checked. `rule` is null for a
-  // limit in the policy's section `retention`, which belongs to no rule.
-  void add_limit(const std::string& name, const Rule* rule, const FileCoverage& coverage,
-                 const Limit& limit) {
-    const auto checked_namespaces = common_globs(coverage.namespaces, limit.namespaces);
-    const bool has_ended = is_past(limit.until, now_);
-    const Mode written_mode = rule != nullptr ? under_ceiling(limit.mode, rule->mode) : limit.mode;
-    const Mode mode = !checked_namespaces || has_ended ? Mode::off : written_mode;
+  // Adds the rows of one limit. `coverage` describes where its files are checked. `rule` is null
+  // for a limit in the policy's section `retention`, which belongs to no rule.
+  void add_limit_rows(const std::string& name, const Rule* rule, const FileCoverage& coverage,
+                      const Limit& limit) {
+    const auto checked_namespaces = intersect_globs(coverage.namespaces, limit.namespaces);
+    const bool has_expired = is_past(limit.until, now_);
+    const Mode configured_mode =
+        rule != nullptr ? under_ceiling(limit.mode, rule->mode) : limit.mode;
+    const Mode mode = !checked_namespaces || has_expired ? Mode::off : configured_mode;
     const RefusalScope scope{.filter = rule != nullptr ? &rule->filter : nullptr,
                              .namespaces = checked_namespaces.value_or(limit.namespaces),
                              .tenants = limit.tenants,
                              .path = limit.path};
-    // The summary calls a limit with an end date an "exception". Only the verb for off is needed.
-    constexpr Verbs having_ended{"has ended: the exception for"};
+    // The summary calls a limit with an end date an "exception". An expired limit is always off, so
+    // only the first verb is needed.
+    constexpr Verbs expired_verbs{"has ended: the exception for"};
     const std::size_t first_new_row = effects_.size();
-    for (const auto& [weakening, descriptions] : grouped(refusals_of(limit), scope))
+    for (const auto& [weakening, descriptions] : group_by_weakening(refusals_of(limit), scope))
       add_rows(name, under_ceiling(mode, weakening.ceiling), scope.namespaces,
-               has_ended ? having_ended : refusing,
+               has_expired ? expired_verbs : refusal_verbs,
                (limit.allowed_fields.empty() ? limit.path : "a field") + ' ' +
                    joined(descriptions, " or ") + describe_scope_and_expiry(limit) +
-                   coverage.row_suffix() + weakening.words);
+                   coverage.row_suffix() + weakening.explanation);
     for (PolicyEffect& row : std::span(effects_).subspan(first_new_row))
       if (row.mode != Mode::off)
         row.limit = summarize_limit(limit) + describe_scope_and_expiry(limit);
@@ -387,34 +399,36 @@ class EffectList {
 
   // Adds the rows for updates that would make Tempo lose traces. Updates with an unknown effect get
   // rows too, if the policy makes them an error.
-  void add_losses(Mode mode, const FileCoverage& coverage) {
+  void add_loss_rows(Mode mode, const FileCoverage& coverage) {
     const auto weakening_for = [&](const FindingInfo& info) {
       return weakening_by_suppressions(info, {.namespaces = coverage.namespaces}, model_, now_);
     };
     const Weakening loss_weakening = weakening_for(code::change_loses_traces);
     const Mode ceiling = ceiling_by_severity(code::change_loses_traces);
     add_rows("losses", std::min({mode, ceiling, loss_weakening.ceiling}), coverage.namespaces,
-             refusing,
+             refusal_verbs,
              std::string("an update that loses traces") +
                  (model_.has_strict_updates ? ", or cannot be shown to be harmless" : "") +
-                 coverage.row_suffix() + loss_weakening.words);
+                 coverage.row_suffix() + loss_weakening.explanation);
     if (!is_error(code::change_not_known)) return;
     const Weakening unknown_weakening = weakening_for(code::change_not_known);
-    add_rows(
-        "losses", under_ceiling(mode, unknown_weakening.ceiling), coverage.namespaces, refusing,
-        "an update whose effect is not known" + coverage.row_suffix() + unknown_weakening.words);
+    add_rows("losses", under_ceiling(mode, unknown_weakening.ceiling), coverage.namespaces,
+             refusal_verbs,
+             "an update whose effect is not known" + coverage.row_suffix() +
+                 unknown_weakening.explanation);
   }
 
   // Adds the rows of the built-in rule for workloads, or for the Tempo Operator's resources.
-  void add_rollouts(const std::string& name, const std::string& description) {
+  void add_rollout_rows(const std::string& name, const std::string& description) {
     const auto rule = std::ranges::find(model_.rollouts, name, &Rule::name);
     const Mode mode = rule == model_.rollouts.end() ? Mode::off : rule->mode;
     // Without text rules, the summary shows the check for lost traces as off.
     const Mode loss_mode = model_.texts.empty() ? Mode::off : model_.loss_mode;
-    // An update of such an object can lose traces too. In warn and enforce, this rule leaves the
-    // loss to `loss_mode`. In off and audit, the rule caps `loss_mode`, and the row says so.
+    // An update of such an object can lose traces too. If this rule is in warn or enforce,
+    // `loss_mode` alone decides about the loss. If it is off or in audit, it caps `loss_mode`, and
+    // the row mentions that.
     const bool weakens_losses = (mode == Mode::off || mode == Mode::audit) && mode < loss_mode;
-    add_rows("rollouts/" + name, mode, every_namespace, refusing,
+    add_rows("rollouts/" + name, mode, every_namespace, refusal_verbs,
              description + (weakens_losses ? ", and also its losses" : ""));
   }
 

@@ -1,6 +1,6 @@
-// Merges a policy file into the preset (a built-in policy) that its `extends` names. A node is
-// "inherited" if it comes from the preset, and "written" if it comes from the file. A PolicyTree
-// is an editable YAML node: its name() is its key, and its children are its entries or items.
+// Merges a policy file into the preset (a built-in policy) that it extends. A node is "inherited"
+// if it comes from the preset. A PolicyTree is an editable YAML node: its name() is its key, and
+// its children are its entries or items.
 #include "policy/load/extends.hpp"
 
 #include <algorithm>
@@ -34,14 +34,14 @@ bool appends_to_inherited(const PolicyTree& list, std::string_view parent) {
   return list.name() == "limits" || list.name() == "suppressions" || parent == "exempt";
 }
 
-// Returns whether the rule names the files to check in a ConfigMap. `key` and `keys` are two
+// Returns whether the rule specifies the files to check in a ConfigMap. `key` and `keys` are two
 // spellings of that setting.
 bool has_key_or_keys(const PolicyTree& rule) {
   return rule.find("key") != nullptr || rule.find("keys") != nullptr;
 }
 
 // A rule selects objects by their labels, or else by the names of a ConfigMap and of a file in it.
-bool says_what_it_selects(const PolicyTree& rule) {
+bool has_selection_criteria(const PolicyTree& rule) {
   return rule.find("selector") != nullptr ||
          (rule.find("names") != nullptr && has_key_or_keys(rule));
 }
@@ -51,38 +51,38 @@ class PresetMerger {
  public:
   explicit PresetMerger(LoadReport& report) : report_(report) {}
 
-  // Merges `written` into `inherited`. `parent` is the key of the mapping that has both entries,
+  // Merges `from_file` into `inherited`. `parent` is the key of the mapping that has both entries,
   // and `depth` is 1 for a key at the top of the policy.
-  void merge(PolicyTree& inherited, PolicyTree written, std::string_view parent, int depth) {
-    const bool has_rules = depth == 1 && is_one_of(written.name(), rule_sections);
-    const bool is_added_to = has_rules || appends_to_inherited(written, parent);
+  void merge(PolicyTree& inherited, PolicyTree from_file, std::string_view parent, int depth) {
+    const bool has_rules = depth == 1 && is_one_of(from_file.name(), rule_sections);
+    const bool is_appendable = has_rules || appends_to_inherited(from_file, parent);
     // A key without a value, such as a bare `limits:`, adds nothing and keeps the preset's items.
-    if (is_left_empty(written.value) && is_added_to) return;
-    const bool is_list = written.is(yaml::NodeKind::sequence);
-    const bool merges = written.is(yaml::NodeKind::mapping) || (is_list && is_added_to);
-    if (!merges || !inherited.is(written.value.kind())) {
-      inherited = std::move(written);
+    if (is_left_empty(from_file.value) && is_appendable) return;
+    const bool is_list = from_file.is(yaml::NodeKind::sequence);
+    const bool is_mergeable = from_file.is(yaml::NodeKind::mapping) || (is_list && is_appendable);
+    if (!is_mergeable || !inherited.is(from_file.value.kind())) {
+      inherited = std::move(from_file);
       return;
     }
-    warn_of_empty_selector(written);
-    // The merged node is the file's, so that errors point into the file. It starts with the
-    // preset's children, and the file's children are then added one by one.
-    auto additions = std::exchange(written.children, std::move(inherited.children));
-    inherited = std::move(written);
+    warn_of_empty_selector(from_file);
+    // The merged node takes the position of the file's node, so that errors point into the file. It
+    // starts with the preset's children, and the file's children are then added one by one.
+    auto additions = std::exchange(from_file.children, std::move(inherited.children));
+    inherited = std::move(from_file);
     for (auto& child : additions) {
       if (has_rules)
-        add_rule(inherited, std::move(child));
+        merge_rule(inherited, std::move(child));
       else if (is_list)
-        add_item(inherited, std::move(child));
+        append_item(inherited, std::move(child));
       else
-        add_entry(inherited, std::move(child), depth + 1);
+        merge_entry(inherited, std::move(child), depth + 1);
     }
   }
 
  private:
-  void warn_of_empty_selector(const PolicyTree& written) {
-    if (written.name() == "selector" && written.children.empty())
-      Location{.node = written.value, .path = "selector", .report = &report_}.warning(
+  void warn_of_empty_selector(const PolicyTree& from_file) {
+    if (from_file.name() == "selector" && from_file.children.empty())
+      Location{.node = from_file.value, .path = "selector", .report = &report_}.warning(
           code::policy_bad_value,
           "{} does not clear the inherited selector: mappings are merged by key",
           "to select every object, set mode: off here and add a rule of your own");
@@ -90,16 +90,16 @@ class PresetMerger {
 
   // Merges the entry into the preset's entry with the same key, or else appends it. A key that the
   // file has twice is thus kept twice, and the loader reports the duplicate.
-  void add_entry(PolicyTree& mapping, PolicyTree entry, int depth) {
-    auto* const namesake = mapping.find(entry.name());
-    if (namesake != nullptr && is_inherited(*namesake))
-      merge(*namesake, std::move(entry), mapping.name(), depth);
+  void merge_entry(PolicyTree& mapping, PolicyTree entry, int depth) {
+    auto* const existing = mapping.find(entry.name());
+    if (existing != nullptr && is_inherited(*existing))
+      merge(*existing, std::move(entry), mapping.name(), depth);
     else
       mapping.children.push_back(std::move(entry));
   }
 
   // Appends the item. If the preset has the same scalar, only the file's is kept.
-  static void add_item(PolicyTree& list, PolicyTree item) {
+  static void append_item(PolicyTree& list, PolicyTree item) {
     const auto is_same = [&](const PolicyTree& other) {
       return is_inherited(other) && other.is(yaml::NodeKind::scalar) &&
              other.value.text() == item.value.text();
@@ -109,14 +109,14 @@ class PresetMerger {
   }
 
   // Merges the rule into the inherited rule of the same name, or else appends it as a new rule.
-  void add_rule(PolicyTree& section, PolicyTree rule) {
+  void merge_rule(PolicyTree& section, PolicyTree rule) {
     const auto name = rule.text_of("name");
-    const auto namesake = std::ranges::find_if(
+    const auto existing = std::ranges::find_if(
         section.children, [&](const PolicyTree& other) { return other.text_of("name") == name; });
-    const bool is_name_taken = namesake != section.children.end();
-    if (!is_name_taken || !is_inherited(*namesake)) {
+    const bool is_name_taken = existing != section.children.end();
+    if (!is_name_taken || !is_inherited(*existing)) {
       // The loader reports the other mistakes of the rule, such as a missing or a repeated name.
-      if (!name.empty() && !says_what_it_selects(rule)) {
+      if (!name.empty() && !has_selection_criteria(rule)) {
         if (!is_name_taken) report_missing_selector(section, rule);
         report_.explained_paths.push_back(std::string(section.name()) + '[' +
                                           std::to_string(section.children.size()) + ']');
@@ -124,19 +124,19 @@ class PresetMerger {
       section.children.push_back(std::move(rule));
       return;
     }
-    warn_of_inherited_labels(*namesake, rule);
-    // A written `key` also replaces an inherited `keys`, and the reverse.
+    warn_of_inherited_labels(*existing, rule);
+    // A `key` in the file also replaces an inherited `keys`, and vice versa.
     if (has_key_or_keys(rule))
-      std::erase_if(namesake->children, [](const PolicyTree& entry) {
+      std::erase_if(existing->children, [](const PolicyTree& entry) {
         return entry.name() == "key" || entry.name() == "keys";
       });
-    merge(*namesake, std::move(rule), section.name(), /*depth=*/2);
+    merge(*existing, std::move(rule), section.name(), /*depth=*/2);
   }
 
-  // A selector that only repeats some inherited labels changes nothing. Its author means a rule of
-  // their own, and has chosen a built-in name by chance.
-  void warn_of_inherited_labels(const PolicyTree& inherited, const PolicyTree& written) {
-    const PolicyTree* selector = written.find("selector");
+  // Warns if the file's selector only repeats some of the inherited labels, which changes nothing.
+  // The author probably intended a separate rule, and chose a built-in rule's name by chance.
+  void warn_of_inherited_labels(const PolicyTree& inherited, const PolicyTree& from_file) {
+    const PolicyTree* selector = from_file.find("selector");
     const PolicyTree* labels = selector == nullptr ? nullptr : selector->find("matchLabels");
     if (labels == nullptr || labels->children.empty() || selector->children.size() > 1) return;
     const PolicyTree& inherited_labels = *inherited.find("selector")->find("matchLabels");
@@ -149,13 +149,14 @@ class PresetMerger {
     if (omitted.empty() || !std::ranges::all_of(labels->children, is_repeated)) return;
     Location{.node = selector->key, .path = "selector", .report = &report_}.warning(
         code::policy_no_effect,
-        "rule " + in_quotes(written.text_of("name")) +
+        "rule " + in_quotes(from_file.text_of("name")) +
             " is merged into the built-in rule of that name, so it also needs the label " +
             joined(omitted, " and "),
         "give your rule another name, or remove its selector");
   }
 
-  // The rule may instead be meant to change an inherited rule, as most rules for files are.
+  // Reports a new rule without a selector. The hint also suggests a built-in rule's name, because
+  // most rules for files are intended to change an inherited rule.
   void report_missing_selector(const PolicyTree& section, const PolicyTree& rule) {
     const Location location{
         .node = rule.find("name")->value, .path = std::string(section.name()), .report = &report_};
@@ -177,34 +178,34 @@ class PresetMerger {
 };
 
 // Returns nullopt if the mapping has no valid mode under this key.
-std::optional<Mode> mode_in(const PolicyTree& mapping, std::string_view key = "mode") {
+std::optional<Mode> find_mode(const PolicyTree& mapping, std::string_view key = "mode") {
   for (const Mode mode : {Mode::off, Mode::audit, Mode::warn, Mode::enforce})
     if (mapping.text_of(key) == to_string(mode)) return mode;
   return std::nullopt;
 }
 
 bool is_off(const PolicyTree& rule) {
-  return mode_in(rule) == Mode::off;
+  return find_mode(rule) == Mode::off;
 }
 
 // Lowers the preset's modes to at most the file's `mode`. A rule without a mode needs no change,
 // because it takes the file's `mode` anyway.
 void cap_modes(PolicyTree& preset, const PolicyTree& file) {
-  const auto ceiling = mode_in(file);
+  const auto ceiling = find_mode(file);
   if (!ceiling) return;
-  if (mode_in(preset, "operatorMode") > ceiling)
+  if (find_mode(preset, "operatorMode") > ceiling)
     preset.find("operatorMode")->value = file.find("mode")->value;
   for (const auto name : rule_sections)
     if (auto* const section = preset.find(name))
       for (auto& rule : section->children)
-        if (mode_in(rule) > ceiling) rule.find("mode")->value = file.find("mode")->value;
+        if (find_mode(rule) > ceiling) rule.find("mode")->value = file.find("mode")->value;
 }
 
 }  // namespace
 
 PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report) {
   cap_modes(preset, file);
-  // `apiVersion` and `kind` are not inherited: the file must have its own.
+  // `apiVersion` and `kind` are not inherited: the file must set them itself.
   std::erase_if(preset.children, [&](const PolicyTree& entry) {
     return (entry.name() == "apiVersion" || entry.name() == "kind") && !file.find(entry.name());
   });
@@ -215,11 +216,11 @@ PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report) {
 
 void choose_optional_rules(PolicyTree& preset, const PolicyTree& file) {
   std::vector<PolicyTree>& rules = preset.find("services")->children;
-  if (const PolicyTree* written_rules = file.find("services"))
-    for (const PolicyTree& written : written_rules->children)
+  if (const PolicyTree* file_rules = file.find("services"))
+    for (const PolicyTree& from_file : file_rules->children)
       for (PolicyTree& rule : rules)
-        if (is_off(rule) && rule.text_of("name") == written.text_of("name") &&
-            !says_what_it_selects(written))
+        if (is_off(rule) && rule.text_of("name") == from_file.text_of("name") &&
+            !has_selection_criteria(from_file))
           rule.children.erase(std::ranges::find(rule.children, "mode", &PolicyTree::name));
   std::erase_if(rules, is_off);
 }

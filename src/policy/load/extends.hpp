@@ -16,12 +16,13 @@ namespace tempo_admission::policy {
 // items are appended. The file's `mode` caps the modes of the preset's rules: with `mode: warn`, an
 // inherited rule in `enforce` only warns.
 //
-// A rule with a new name must say which objects it selects. Otherwise `report` gets an error.
+// A rule with a new name must specify which objects it selects, or an error is added to `report`.
 [[nodiscard]] PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report);
 
-// A preset's rule for Services is optional if it has `mode: off`. The file turns such a rule on by
-// naming it, and this function removes the others. A rule with a selector of its own inherits
-// nothing from an optional rule, because the file may be older than that rule.
+// A preset's rule for Services is optional if it has `mode: off`. Enables each optional rule whose
+// name appears in the file, and removes the others. A rule in the file that has its own selector
+// does not inherit from an optional rule, because the file may predate that rule and use its name
+// by chance.
 void choose_optional_rules(PolicyTree& preset, const PolicyTree& file);
 
 // Removes the rules that have `mode: off`, and returns their names. That setting is how a file

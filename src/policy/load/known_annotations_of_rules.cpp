@@ -25,21 +25,21 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns the value if the policy spells it out. Returns nullopt if the value has a variable or
-// comes from a mounted file.
-std::optional<std::string_view> fixed_value_of(const AnnotationRule& annotation) {
+// Returns the annotation's value if it is literal text. Returns nullopt if the value contains a
+// variable or comes from a mounted file.
+std::optional<std::string_view> literal_value_of(const AnnotationRule& annotation) {
   const auto* value = std::get_if<ValueTemplate>(&annotation.value);
   return value != nullptr ? value->literal() : std::nullopt;
 }
 
-// Returns the JSON of a Service with these annotations. "example" stands in for each value that is
-// not fixed.
-std::string service_with(const std::vector<AnnotationRule>& annotations) {
+// Returns the JSON of a Service with these annotations. Each value that is not literal is replaced
+// by the placeholder "example".
+std::string build_service_json(const std::vector<AnnotationRule>& annotations) {
   TextBuffer out;
   JsonWriter json(out);
   json.begin_object().begin_object("metadata").begin_object("annotations");
   for (const AnnotationRule& annotation : annotations)
-    json.key(annotation.key).item(fixed_value_of(annotation).value_or("example"));
+    json.key(annotation.key).item(literal_value_of(annotation).value_or("example"));
   json.end_object().end_object().end_object();
   return out.take();
 }
@@ -49,21 +49,21 @@ std::string service_with(const std::vector<AnnotationRule>& annotations) {
 void warn_of_known_annotations(const Model& model, const std::vector<AnnotationRule>& annotations,
                                const Location& location) {
   kube::JsonReader reader;
-  const std::string json = service_with(annotations);
+  const std::string json = build_service_json(annotations);
   const kube::Object service(reader.read({json}).value_or(kube::JsonValue()));
-  for (AnnotationFault& fault : lint_annotations(service, /*stored=*/kube::Object())) {
-    const bool is_fixed =
-        fixed_value_of(*std::ranges::find(annotations, fault.key, &AnnotationRule::key))
+  for (AnnotationFault& problem : lint_annotations(service, /*stored=*/kube::Object())) {
+    const bool is_literal =
+        literal_value_of(*std::ranges::find(annotations, problem.key, &AnnotationRule::key))
             .has_value();
-    const bool is_deprecated = fault.info == &code::annotation_deprecated;
-    const bool has_bad_value = fault.info == &code::annotation_bad_value;
-    // A value that is not fixed was checked as "example", so a complaint about it means nothing.
-    const bool is_certain = is_deprecated || (has_bad_value && is_fixed);
+    const bool is_deprecated = problem.info == &code::annotation_deprecated;
+    const bool has_bad_value = problem.info == &code::annotation_bad_value;
+    // A value that is not literal was checked as "example", so a complaint about it is meaningless.
+    const bool is_certain = is_deprecated || (has_bad_value && is_literal);
     if (!is_certain) continue;
     const bool is_suppressed =
-        std::ranges::count(model.suppressions, fault.info->code, &Suppression::code) > 0;
+        std::ranges::count(model.suppressions, problem.info->code, &Suppression::code) > 0;
     if (!is_suppressed)
-      location.warning(*fault.info, std::move(fault.message), std::move(fault.hint));
+      location.warning(*problem.info, std::move(problem.message), std::move(problem.hint));
   }
 }
 

@@ -11,11 +11,11 @@
 
 namespace tempo_admission::policy {
 
-// Warns if one of the `annotations` is deprecated or has an invalid value. A value is checked only
-// if the policy spells it out, without a template.
+// Warns if one of the `annotations` is deprecated or has an invalid value. Only literal values are
+// checked, not templates.
 //
-// `model` is the loaded policy, which may suppress these warnings. `location` is the place in the
-// policy file that gets the warnings: a rule, or the section `commonAnnotations`.
+// `model` is the loaded policy, which may suppress these warnings. The warnings are reported at
+// `location`, which is a rule or the section `commonAnnotations` in the policy file.
 void warn_of_known_annotations(const Model& model, const std::vector<AnnotationRule>& annotations,
                                const Location& location);
 

@@ -1,6 +1,6 @@
 // Warns of limits in a policy that no value can meet, or that never apply. A limit restricts one
 // field of Tempo's settings, and a value must meet every limit that applies. So the second limit
-// here does not give the tenant shop what its author meant:
+// here does not raise the maximum for the tenant shop, as its author intended:
 //
 //   - {path: ingestion.rate_limit_bytes, max: 10MB}
 //   - {path: ingestion.rate_limit_bytes, max: 50MB, tenants: [shop]}
@@ -9,7 +9,7 @@
 // more general limit for some tenants or namespaces.
 //
 // A limit belongs to a TextRule, which selects files in ConfigMaps, or to the policy's section
-// `retention`. Tenants and namespaces are lists of globs, and an empty list stands for all.
+// `retention`. Tenants and namespaces are lists of globs, and an empty list means all.
 #include "policy/load/limit_conflicts.hpp"
 
 #include <re2/re2.h>
@@ -45,8 +45,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Ties a limit to its rule and to its place in the policy file.
-struct PlacedLimit {
+// A limit together with its rule and its location in the policy file.
+struct LocatedLimit {
   const Limit& limit;
   const TextRule* rule;  // This is null for a limit in the policy's section `retention`.
   Location location;
@@ -58,23 +58,23 @@ struct PlacedLimit {
 };
 
 // The peers of a limit are the limits on the same field, including the limit itself.
-using Peers = std::span<const PlacedLimit* const>;
+using Peers = std::span<const LocatedLimit* const>;
 
-// Says why a limit does not do what it seems to say.
-struct Objection {
+// Explains why a limit does not have the effect that it appears to have.
+struct LimitProblem {
   std::string message;
   std::string hint;
 };
 
-// Returns whether the label selector of `inner` demands all that the selector of `outer` demands.
-bool has_requirements_of(const ObjectFilter& inner, const ObjectFilter& outer) {
-  return std::ranges::all_of(outer.selector.requirements, [&](const auto& wanted) {
-    return std::ranges::count(inner.selector.requirements, wanted) > 0;
+// Returns whether the label selector of `inner` has every requirement of the selector of `outer`.
+bool includes_label_requirements(const ObjectFilter& inner, const ObjectFilter& outer) {
+  return std::ranges::all_of(outer.selector.requirements, [&](const auto& requirement) {
+    return std::ranges::count(inner.selector.requirements, requirement) > 0;
   });
 }
 
-// Returns whether `outer` checks each kind of write that `inner` checks. A deletion breaks no
-// limit.
+// Returns whether `outer` checks each kind of write that `inner` checks. Deletions are ignored,
+// because they cannot violate a limit.
 bool covers_writes_of(const ObjectFilter& outer, const ObjectFilter& inner) {
   const auto misses = [&](kube::Operation operation) {
     return covers(inner, operation) && !covers(outer, operation);
@@ -82,20 +82,21 @@ bool covers_writes_of(const ObjectFilter& outer, const ObjectFilter& inner) {
   return !misses(kube::Operation::create) && !misses(kube::Operation::update);
 }
 
-// Returns whether `outer` is certain to check every file that `inner` checks. A null rule stands
-// for the policy's section `retention`, whose limits apply to the files of every rule.
-bool checks_files_of(const TextRule* outer, const TextRule* inner) {
+// Returns whether `outer` is certain to check every file that `inner` checks. A null rule
+// represents the policy's section `retention`, whose limits apply to the files of every rule.
+bool checks_all_files_of(const TextRule* outer, const TextRule* inner) {
   if (outer == inner || outer == nullptr) return true;
   if (inner == nullptr) return false;
   const ObjectFilter& filter = outer->filter;
   const auto has_key = [&](const std::string& key) { return is_one_of(key, outer->keys); };
-  return std::ranges::all_of(inner->keys, has_key) && has_requirements_of(inner->filter, filter) &&
+  return std::ranges::all_of(inner->keys, has_key) &&
+         includes_label_requirements(inner->filter, filter) &&
          includes(filter.namespaces, inner->filter.namespaces) &&
          includes(filter.names, inner->filter.names) && !filter.chart &&
          filter.skip_when_label.empty();
 }
 
-// Returns whether the limit's list `except` spares all of these tenants.
+// Returns whether the limit's list `except` exempts all of these tenants.
 bool excepts_all_of(const Limit& limit, const Globs& tenants) {
   return !limit.except.empty() && includes(limit.except, tenants);
 }
@@ -108,21 +109,21 @@ bool may_apply_together(const Limit& left, const Limit& right) {
 }
 
 // Returns true only if `outer` applies wherever `inner` does.
-bool surrounds(const PlacedLimit& outer, const PlacedLimit& inner) {
+bool applies_wherever(const LocatedLimit& outer, const LocatedLimit& inner) {
   const Globs& except = outer.limit.except;
-  // `outer` must not spare a tenant to which `inner` applies.
+  // `outer` must not exempt a tenant to which `inner` applies.
   const bool excepts_no_more = except.empty() || !may_overlap(except, inner.limit.tenants) ||
                                excepts_all_of(inner.limit, except);
   const bool covers_writes = outer.rule == nullptr || inner.rule == nullptr ||
                              covers_writes_of(outer.rule->filter, inner.rule->filter);
-  return checks_files_of(outer.rule, inner.rule) && covers_writes && excepts_no_more &&
+  return checks_all_files_of(outer.rule, inner.rule) && covers_writes && excepts_no_more &&
          includes(outer.limit.tenants, inner.limit.tenants) &&
          includes(outer.limit.namespaces, inner.limit.namespaces);
 }
 
 // Returns whether `exception` replaces a bound of `general` for some tenant. `bound` is a pointer
 // to a member: &Limit::min or &Limit::max.
-bool replaces(const PlacedLimit& exception, const PlacedLimit& general, Bound bound) {
+bool replaces_bound(const LocatedLimit& exception, const LocatedLimit& general, Bound bound) {
   const bool both_have_bound = exception.limit.*bound && general.limit.*bound;
   // A limit takes precedence if its mode is at least as strict and its rank is higher. The ranks
   // are: plain limit < exception for namespaces < exception for tenants < exception with an end
@@ -132,15 +133,16 @@ bool replaces(const PlacedLimit& exception, const PlacedLimit& general, Bound bo
          may_apply_together(exception.limit, general.limit);
 }
 
-// `general` seems to conflict with `rival`. Returns whether an exception may resolve the conflict,
-// by replacing the bound of `general` where `rival` applies. The exception may be `rival` itself.
-bool may_be_replaced_within(const PlacedLimit& general, Bound bound, const PlacedLimit& rival,
-                            Peers peers) {
-  const auto replaces_within_rival = [&](const PlacedLimit* exception) {
-    return replaces(*exception, general, bound) &&
-           may_apply_together(exception->limit, rival.limit);
+// Returns whether an exception may resolve an apparent conflict between `general` and
+// `conflicting`, by replacing the bound of `general` where `conflicting` applies. The exception may
+// be `conflicting` itself.
+bool may_exception_resolve_conflict(const LocatedLimit& general, Bound bound,
+                                    const LocatedLimit& conflicting, Peers peers) {
+  const auto resolves_conflict = [&](const LocatedLimit* exception) {
+    return replaces_bound(*exception, general, bound) &&
+           may_apply_together(exception->limit, conflicting.limit);
   };
-  return replaces_within_rival(&rival) || std::ranges::any_of(peers, replaces_within_rival);
+  return resolves_conflict(&conflicting) || std::ranges::any_of(peers, resolves_conflict);
 }
 
 bool is_list(const tempo::FieldValue& value) {
@@ -148,7 +150,7 @@ bool is_list(const tempo::FieldValue& value) {
 }
 
 // Returns whether the value may pass the limit's pattern, allowed values and bounds.
-bool may_admit(const Limit& limit, const tempo::FieldValue& value) {
+bool may_accept_value(const Limit& limit, const tempo::FieldValue& value) {
   const auto equals_value = [&](const tempo::FieldValue& allowed) {
     return compare(allowed, value) == 0;
   };
@@ -156,56 +158,58 @@ bool may_admit(const Limit& limit, const tempo::FieldValue& value) {
   if (limit.pattern && text != nullptr && !re2::RE2::FullMatch(*text, *limit.pattern)) return false;
   if (!limit.allowed.empty() && std::ranges::none_of(limit.allowed, equals_value)) return false;
   if (std::ranges::any_of(limit.forbidden_values, equals_value)) return false;
-  // The bounds rule out neither a list nor zero, which may have a meaning such as "no limit".
+  // min and max do not apply to a list, or to zero, which may have a meaning such as "no limit".
   if (number_in(value) == 0 || is_list(value)) return true;
   if (limit.min && compare(value, *limit.min) < 0) return false;
   return !(limit.max && compare(value, *limit.max) > 0);
 }
 
-// Returns how `left` rules out every value of `right`, or "" if it does not. Both may be the same
-// limit.
-std::string contradiction(const PlacedLimit& left, const PlacedLimit& right, Peers peers) {
+// Describes why no value can meet both `left` and `right`, or returns "". Only one direction is
+// tested, such as the min of `left` against the max of `right`. Both may be the same limit.
+std::string describe_contradiction(const LocatedLimit& left, const LocatedLimit& right,
+                                   Peers peers) {
   const Limit& left_limit = left.limit;
   const Limit& right_limit = right.limit;
   if (left_limit.required && right_limit.forbidden)
     return "the field is both required and forbidden";
   if (left_limit.min && right_limit.max && compare(*left_limit.min, *right_limit.max) > 0 &&
-      !may_be_replaced_within(left, &Limit::min, right, peers) &&
-      !may_be_replaced_within(right, &Limit::max, left, peers))
+      !may_exception_resolve_conflict(left, &Limit::min, right, peers) &&
+      !may_exception_resolve_conflict(right, &Limit::max, left, peers))
     return "min " + left_limit.min->text + " is above max " + right_limit.max->text;
-  const auto is_admitted = [&](const tempo::FieldValue& value) {
-    return may_admit(right_limit, value);
+  const auto is_accepted = [&](const tempo::FieldValue& value) {
+    return may_accept_value(right_limit, value);
   };
-  if (!left_limit.allowed.empty() && std::ranges::none_of(left_limit.allowed, is_admitted))
+  if (!left_limit.allowed.empty() && std::ranges::none_of(left_limit.allowed, is_accepted))
     return "every value in allowed is refused";
   return std::string();
 }
 
-std::string name_of_limit(const PlacedLimit& placed) {
-  if (placed.rule == nullptr) return "a limit under retention";
-  return "a limit of rule " + in_quotes(placed.rule->name);
+std::string describe_limit_owner(const LocatedLimit& located) {
+  if (located.rule == nullptr) return "a limit under retention";
+  return "a limit of rule " + in_quotes(located.rule->name);
 }
 
-// Objects if no value meets both this limit and a peer. Later peers are skipped, so that each pair
-// is reported once. Peers in another mode are skipped too, because a user may be trying out a new
-// limit in audit beside the enforced one that it will replace.
-std::optional<Objection> contradicts_another(const PlacedLimit& placed, Peers peers) {
-  for (const PlacedLimit* peer : peers) {
-    const bool share_files =
-        checks_files_of(placed.rule, peer->rule) || checks_files_of(peer->rule, placed.rule);
-    const bool is_peer_later = placed.location.node.position() < peer->location.node.position();
-    if (is_peer_later || !share_files || placed.mode() != peer->mode() ||
-        !may_apply_together(placed.limit, peer->limit))
+// Returns a problem if no value meets both this limit and a peer. Later peers are skipped, so that
+// each pair is reported once. Peers in another mode are skipped too, because a user may be trying
+// out a new limit in audit mode while the old one is still enforced.
+std::optional<LimitProblem> find_contradiction(const LocatedLimit& located, Peers peers) {
+  for (const LocatedLimit* peer : peers) {
+    const bool share_files = checks_all_files_of(located.rule, peer->rule) ||
+                             checks_all_files_of(peer->rule, located.rule);
+    const bool is_peer_later = located.location.node.position() < peer->location.node.position();
+    if (is_peer_later || !share_files || located.mode() != peer->mode() ||
+        !may_apply_together(located.limit, peer->limit))
       continue;
-    std::string conflict = contradiction(placed, *peer, peers);
-    if (conflict.empty()) conflict = contradiction(*peer, placed, peers);
+    std::string conflict = describe_contradiction(located, *peer, peers);
+    if (conflict.empty()) conflict = describe_contradiction(*peer, located, peers);
     if (conflict.empty()) continue;
-    const bool contradicts_itself = peer == &placed;
+    const bool contradicts_itself = peer == &located;
     if (contradicts_itself)
-      return Objection{.message = "no value meets this limit: " + conflict,
-                       .hint = "correct one of its keys"};
-    return Objection{
-        .message = "no value meets both this limit and " + name_of_limit(*peer) + ": " + conflict,
+      return LimitProblem{.message = "no value meets this limit: " + conflict,
+                          .hint = "correct one of its keys"};
+    return LimitProblem{
+        .message =
+            "no value meets both this limit and " + describe_limit_owner(*peer) + ": " + conflict,
         .hint =
             "a value must meet every limit that applies, so narrow one of them with "
             "tenants, except or namespaces"};
@@ -213,81 +217,84 @@ std::optional<Objection> contradicts_another(const PlacedLimit& placed, Peers pe
   return std::nullopt;
 }
 
-// Objects if a peer has a stricter bound wherever this limit applies. For example, max 50MB for one
-// tenant has no effect beside max 10MB for all, unless it is marked as an exception.
-std::optional<Objection> is_overruled(const PlacedLimit& placed, Peers peers) {
+// Returns a problem if a peer has a stricter bound wherever this limit applies. For example, max
+// 50MB for one tenant has no effect if all tenants have max 10MB, unless it is marked as an
+// exception.
+std::optional<LimitProblem> find_overruled_bound(const LocatedLimit& located, Peers peers) {
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
-    for (const PlacedLimit* peer : peers) {
+    for (const LocatedLimit* peer : peers) {
       // A peer with an end date overrules this limit only until that date.
       if (peer->limit.until) continue;
       const bool is_peer_stricter =
-          is_stricter(peer->limit, placed.limit, bound) && peer->mode() >= placed.mode();
+          is_stricter(peer->limit, located.limit, bound) && peer->mode() >= located.mode();
       if (!is_peer_stricter) continue;
       const bool peer_always_applies =
-          surrounds(*peer, placed) && !may_be_replaced_within(*peer, bound, placed, peers);
+          applies_wherever(*peer, located) &&
+          !may_exception_resolve_conflict(*peer, bound, located, peers);
       if (!peer_always_applies) continue;
-      return Objection{.message = std::string(key) + ' ' + (placed.limit.*bound)->text +
-                                  " never applies, because " + name_of_limit(*peer) + " has " +
-                                  key + ' ' + (peer->limit.*bound)->text,
-                       .hint =
-                           "to replace that bound for some tenants or namespaces, write this limit "
-                           "beside it, with exception: true"};
+      return LimitProblem{
+          .message = std::string(key) + ' ' + (located.limit.*bound)->text +
+                     " never applies, because " + describe_limit_owner(*peer) + " has " + key +
+                     ' ' + (peer->limit.*bound)->text,
+          .hint =
+              "to replace that bound for some tenants or namespaces, write this limit "
+              "beside it, with exception: true"};
     }
   return std::nullopt;
 }
 
 // Returns whether two exceptions of one rule may apply together, and neither replaces the other.
-bool are_coexisting_exceptions(const PlacedLimit& left, const PlacedLimit& right) {
+bool are_coexisting_exceptions(const LocatedLimit& left, const LocatedLimit& right) {
   return left.limit.is_exception && right.limit.is_exception && left.rule == right.rule &&
          may_apply_together(left.limit, right.limit) &&
          !takes_precedence(left.limit, right.limit) && !takes_precedence(right.limit, left.limit);
 }
 
-// Returns the exception's tenants that `peer` may cover too. For an exception that names no
-// tenants, returns such namespaces instead.
+// Returns the exception's tenants that `peer` may cover too. If the exception does not list
+// tenants, returns the shared namespaces instead.
 Globs names_shared_with(const Limit& exception, const Limit& peer) {
-  const bool names_tenants = !exception.tenants.empty();
-  const Globs& peer_names = names_tenants ? peer.tenants : peer.namespaces;
-  Globs shared = names_tenants ? exception.tenants : exception.namespaces;
+  const bool lists_tenants = !exception.tenants.empty();
+  const Globs& peer_names = lists_tenants ? peer.tenants : peer.namespaces;
+  Globs shared = lists_tenants ? exception.tenants : exception.namespaces;
   std::erase_if(shared, [&](const std::string& glob) { return !may_overlap({glob}, peer_names); });
   return shared;
 }
 
-// Objects if a tenant or a namespace of this exception may also be in a stricter exception. Both
-// then apply, so the stricter bound wins.
-std::optional<Objection> yields_to_another_exception(const PlacedLimit& placed, Peers peers) {
+// Returns a problem if a tenant or a namespace of this exception may also be in a stricter
+// exception. Both then apply, so the stricter bound wins.
+std::optional<LimitProblem> find_stricter_exception(const LocatedLimit& located, Peers peers) {
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
-    for (const PlacedLimit* peer : peers) {
-      if (peer->mode() < placed.mode() || !is_stricter(peer->limit, placed.limit, bound) ||
-          !are_coexisting_exceptions(placed, *peer))
+    for (const LocatedLimit* peer : peers) {
+      if (peer->mode() < located.mode() || !is_stricter(peer->limit, located.limit, bound) ||
+          !are_coexisting_exceptions(located, *peer))
         continue;
-      const Globs shared = names_shared_with(placed.limit, peer->limit);
-      return Objection{.message = first_few(shared, max_listed_names) +
-                                  " can also be in an exception with " + key + ' ' +
-                                  (peer->limit.*bound)->text + ", which wins over " + key + ' ' +
-                                  (placed.limit.*bound)->text,
-                       .hint = "list each name in one exception only"};
+      const Globs shared = names_shared_with(located.limit, peer->limit);
+      return LimitProblem{.message = first_few(shared, max_listed_names) +
+                                     " can also be in an exception with " + key + ' ' +
+                                     (peer->limit.*bound)->text + ", which wins over " + key + ' ' +
+                                     (located.limit.*bound)->text,
+                          .hint = "list each name in one exception only"};
     }
   return std::nullopt;
 }
 
-// Objects if a stored value that breaks the limit could never be corrected. If the rule makes the
-// field immutable, the only correction is to remove the tenant's entry from Tempo's overrides file
-// and add it again. A rule can forbid that removal in two ways: it can require the wildcard entry
-// "*", or its `deleteProtection` can keep the last entry of the file.
-std::optional<Objection> traps_a_stored_value(const PlacedLimit& placed) {
-  if (placed.rule == nullptr || placed.mode() != Mode::enforce) return std::nullopt;
-  const TextRule& rule = *placed.rule;
+// Returns a problem if a stored value that violates the limit could never be corrected. If the rule
+// makes the field immutable, the only correction is to remove the tenant's entry from Tempo's
+// overrides file and add it again. A rule can forbid that removal in two ways: it can require the
+// wildcard entry "*", or its `deleteProtection` can keep the last entry of the file.
+std::optional<LimitProblem> find_uncorrectable_violation(const LocatedLimit& located) {
+  if (located.rule == nullptr || located.mode() != Mode::enforce) return std::nullopt;
+  const TextRule& rule = *located.rule;
   const bool is_immutable =
       std::ranges::any_of(rule.changes.immutable, [&](const std::string& path) {
-        return is_at_or_below(placed.limit.path, path) || is_at_or_below(path, placed.limit.path);
+        return is_at_or_below(located.limit.path, path) || is_at_or_below(path, located.limit.path);
       });
   if (!is_immutable) return std::nullopt;
-  const bool applies_to_wildcard = is_under_limit(/*tenant=*/"*", placed.limit);
+  const bool applies_to_wildcard = is_under_limit(/*tenant=*/"*", located.limit);
   const bool keeps_wildcard =
       applies_to_wildcard && rule.names.wildcard == WildcardTenant::required;
   if (!keeps_wildcard && !keeps_last_entry(rule)) return std::nullopt;
-  return Objection{
+  return LimitProblem{
       .message = std::string("a stored value that breaks this limit cannot be corrected: the "
                              "field is immutable, and ") +
                  (keeps_wildcard ? "the entry \"*\" is required"
@@ -296,117 +303,119 @@ std::optional<Objection> traps_a_stored_value(const PlacedLimit& placed) {
                              : "add changes.removalAnnotation"};
 }
 
-// Objects to an exception that replaces no bound of any peer.
-std::optional<Objection> replaces_nothing(const PlacedLimit& placed, Peers peers) {
-  const auto is_replaced = [&](const PlacedLimit* general) {
-    return replaces(placed, *general, &Limit::min) || replaces(placed, *general, &Limit::max);
+// Returns a problem if the limit is an exception that does not replace a bound of any peer.
+std::optional<LimitProblem> find_useless_exception(const LocatedLimit& located, Peers peers) {
+  const auto is_replaced = [&](const LocatedLimit* general) {
+    return replaces_bound(located, *general, &Limit::min) ||
+           replaces_bound(located, *general, &Limit::max);
   };
-  if (!placed.limit.is_exception || std::ranges::any_of(peers, is_replaced)) return std::nullopt;
-  return Objection{
+  if (!located.limit.is_exception || std::ranges::any_of(peers, is_replaced)) return std::nullopt;
+  return LimitProblem{
       .message = "this exception replaces no limit in this list",
       .hint =
           "add the general limit beside it, in the same mode and without an except for "
           "these tenants"};
 }
 
-// Objects if other settings of the policy rule out all of the limit's namespaces or tenants.
-std::optional<Objection> reaches_nobody(const PlacedLimit& placed, const Exemptions& exempt) {
-  const Limit& limit = placed.limit;
-  const auto because = [](const std::string& why) {
-    return Objection{.message = "this limit never applies, because " + why,
-                     .hint = "correct it, or remove it"};
+// Returns a problem if other settings of the policy exclude all of the limit's namespaces or
+// tenants.
+std::optional<LimitProblem> find_unreachable_scope(const LocatedLimit& located,
+                                                   const Exemptions& exempt) {
+  const Limit& limit = located.limit;
+  const auto never_applies = [](const std::string& reason) {
+    return LimitProblem{.message = "this limit never applies, because " + reason,
+                        .hint = "correct it, or remove it"};
   };
   if (!limit.namespaces.empty() && !exempt.namespaces.empty() &&
       includes(exempt.namespaces, limit.namespaces))
-    return because("its namespaces are exempt");
-  if (placed.rule == nullptr) return std::nullopt;
-  if (!may_overlap(placed.rule->filter.namespaces, limit.namespaces))
-    return because("its rule is for other namespaces");
-  const TenantNameRules& names = placed.rule->names;
+    return never_applies("its namespaces are exempt");
+  if (located.rule == nullptr) return std::nullopt;
+  if (!may_overlap(located.rule->filter.namespaces, limit.namespaces))
+    return never_applies("its rule is for other namespaces");
+  const TenantNameRules& names = located.rule->names;
   if (!limit.tenants.empty() && (!may_overlap(names.allow, limit.tenants) ||
                                  (!names.deny.empty() && includes(names.deny, limit.tenants))))
-    return because("tenantIds refuses all of its tenants");
+    return never_applies("tenantIds refuses all of its tenants");
   return std::nullopt;
 }
 
-// Objects to a useless key: a demand on the value of a forbidden field, or `max: 0` on a field
-// where 0 means "no limit".
-std::optional<Objection> has_useless_key(const Limit& limit) {
+// Returns a problem if the limit constrains the value of a forbidden field, or has `max: 0` on a
+// field where 0 means "no limit".
+std::optional<LimitProblem> find_useless_key(const Limit& limit) {
   if (limit.forbidden && (limit.min || limit.max || !limit.allowed.empty() || limit.pattern))
-    return Objection{
+    return LimitProblem{
         .message = "forbidden refuses every value, so the other keys of this limit never apply",
         .hint = "remove forbidden, or the other keys"};
   const ZeroMeans zero = zero_means(limit.path);
   const bool is_zero_unlimited =
       zero == ZeroMeans::unlimited || zero == ZeroMeans::unlimited_if_written;
   if (limit.max && number_in(*limit.max) == 0 && is_zero_unlimited)
-    return Objection{.message = "no value meets max 0, because Tempo reads 0 here as no limit",
-                     .hint = "write the highest value that you allow, or remove the limit"};
+    return LimitProblem{.message = "no value meets max 0, because Tempo reads 0 here as no limit",
+                        .hint = "write the highest value that you allow, or remove the limit"};
   return std::nullopt;
 }
 
-// One objection is enough, because the others often follow from it.
-void warn_of_first_objection(const PlacedLimit& placed, Peers peers, const Model& model) {
-  auto objection = reaches_nobody(placed, model.exempt);
-  if (!objection) objection = has_useless_key(placed.limit);
-  if (!objection) objection = replaces_nothing(placed, peers);
-  if (!objection) objection = contradicts_another(placed, peers);
-  if (!objection) objection = is_overruled(placed, peers);
-  if (!objection) objection = yields_to_another_exception(placed, peers);
-  if (!objection) objection = traps_a_stored_value(placed);
-  if (objection)
-    placed.location.warning(code::policy_no_effect, objection->message, objection->hint);
+// Reports only the first problem of the limit, because the others often follow from it.
+void warn_of_first_problem(const LocatedLimit& located, Peers peers, const Model& model) {
+  auto problem = find_unreachable_scope(located, model.exempt);
+  if (!problem) problem = find_useless_key(located.limit);
+  if (!problem) problem = find_useless_exception(located, peers);
+  if (!problem) problem = find_contradiction(located, peers);
+  if (!problem) problem = find_overruled_bound(located, peers);
+  if (!problem) problem = find_stricter_exception(located, peers);
+  if (!problem) problem = find_uncorrectable_violation(located);
+  if (problem) located.location.warning(code::policy_no_effect, problem->message, problem->hint);
 }
 
 // A field is identified by its kind of file and its path in that file.
 using RestrictedField = std::pair<TextFormat, std::string_view>;
-using PeersByField = std::map<RestrictedField, std::vector<const PlacedLimit*>>;
+using PeersByField = std::map<RestrictedField, std::vector<const LocatedLimit*>>;
 
 // The limits under `retention` restrict the same value as a rule's limits on a tenant's retention.
-RestrictedField field_restricted_by(const PlacedLimit& placed) {
-  if (placed.rule == nullptr) return {TextFormat::overrides, retention_field};
-  return {placed.rule->format, placed.limit.path};
+RestrictedField field_restricted_by(const LocatedLimit& located) {
+  if (located.rule == nullptr) return {TextFormat::overrides, retention_field};
+  return {located.rule->format, located.limit.path};
 }
 
-// Groups the limits by their field. The size of a group is capped, because the work grows with the
-// pairs in it. The limits on all tenants are added first, so that the cap drops narrower limits.
-PeersByField group_into_peers(const std::vector<PlacedLimit>& placed_limits) {
+// Groups the limits by their field. The size of a group is capped, because every pair in it is
+// compared. The limits on all tenants are added first, so that the cap drops narrower limits.
+PeersByField group_into_peers(const std::vector<LocatedLimit>& located_limits) {
   constexpr std::size_t max_peers = 200;
   PeersByField peers_by_field;
-  const auto add_peer = [&](const PlacedLimit& placed) {
-    auto& peers = peers_by_field[field_restricted_by(placed)];
-    if (peers.size() < max_peers) peers.push_back(&placed);
+  const auto add_peer = [&](const LocatedLimit& located) {
+    auto& peers = peers_by_field[field_restricted_by(located)];
+    if (peers.size() < max_peers) peers.push_back(&located);
   };
-  for (const PlacedLimit& placed : placed_limits)
-    if (placed.limit.tenants.empty()) add_peer(placed);
-  for (const PlacedLimit& placed : placed_limits)
-    if (!placed.limit.tenants.empty()) add_peer(placed);
+  for (const LocatedLimit& located : located_limits)
+    if (located.limit.tenants.empty()) add_peer(located);
+  for (const LocatedLimit& located : located_limits)
+    if (!located.limit.tenants.empty()) add_peer(located);
   return peers_by_field;
 }
 
 }  // namespace
 
-// `rules[i]` is where the policy file has the rule model.texts[i], and `retention[i]` is where it
-// has the limit model.retention[i].
+// `rules[i]` is the location of model.texts[i] in the policy file, and `retention[i]` is the
+// location of model.retention[i].
 void warn_of_limit_conflicts(const Model& model, const std::vector<Location>& rules,
                              const std::vector<Location>& retention) {
-  std::vector<PlacedLimit> placed_limits;
+  std::vector<LocatedLimit> located_limits;
   for (std::size_t i = 0; i < rules.size(); ++i) {
     const std::vector<Location> items = items_under(rules[i], "limits");
     for (std::size_t j = 0; j < items.size(); ++j)
-      placed_limits.push_back(
+      located_limits.push_back(
           {.limit = model.texts[i].limits[j], .rule = &model.texts[i], .location = items[j]});
   }
   for (std::size_t i = 0; i < retention.size(); ++i)
-    placed_limits.push_back(
+    located_limits.push_back(
         {.limit = model.retention[i], .rule = nullptr, .location = retention[i]});
 
-  PeersByField peers_by_field = group_into_peers(placed_limits);
-  for (const PlacedLimit& placed : placed_limits) {
-    // A plain limit that is off is meant to do nothing. An exception that is off is still checked,
-    // because it seems to free its tenants from the general limit, and does not.
-    if (placed.limit.mode == Mode::off && !placed.limit.is_exception) continue;
-    warn_of_first_objection(placed, peers_by_field[field_restricted_by(placed)], model);
+  PeersByField peers_by_field = group_into_peers(located_limits);
+  for (const LocatedLimit& located : located_limits) {
+    // A plain limit that is off is intended to do nothing. An exception that is off is still
+    // checked, because it appears to exempt its tenants from the general limit, but does not.
+    if (located.limit.mode == Mode::off && !located.limit.is_exception) continue;
+    warn_of_first_problem(located, peers_by_field[field_restricted_by(located)], model);
   }
 }
 

@@ -1,6 +1,6 @@
 // A limit in a policy restricts one of Tempo's settings. This header warns of limits that cannot
 // work as written. For example, no value meets both `min: 20MB` and `max: 10MB`, and `max: 50MB`
-// for one tenant has no effect beside `max: 10MB` for all tenants.
+// for one tenant has no effect if all tenants have `max: 10MB`.
 #pragma once
 
 #include <vector>

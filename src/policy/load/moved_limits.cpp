@@ -3,8 +3,8 @@
 //   compactor.compaction.block_retention       in Tempo 2
 //   backend_worker.compaction.block_retention  in Tempo 3
 //
-// A limit on the older path is copied to the newer path, so that the limit survives an upgrade. A
-// limit "lapses" in the versions that it still does not reach, and the user gets a warning.
+// A limit on the older path is copied to the newer path, so that the limit survives an upgrade. The
+// user gets a warning about the versions of Tempo to which the limit still does not apply.
 #include "policy/load/moved_limits.hpp"
 
 #include <algorithm>
@@ -27,27 +27,28 @@ namespace {
 
 using tempo::VersionSet;
 
-// Returns the minor versions of Tempo that the policy is for, or an empty set if it names none. A
-// single version from the command line, the rule or the policy wins over the list `tempo.versions`.
-VersionSet named_versions(const TempoSettings& settings, const TextRule& rule) {
+// Returns the minor versions of Tempo that the policy is for, or an empty set if none is
+// configured. A single version from the command line, the rule or the policy wins over the list
+// `tempo.versions`.
+VersionSet configured_versions(const TempoSettings& settings, const TextRule& rule) {
   for (const auto& pinned : {settings.from_flag, rule.tempo_version, settings.from_policy})
     if (pinned) return VersionSet::of(minor_of(pinned->version));
-  VersionSet named;
+  VersionSet versions;
   for (const tempo::Version version : settings.versions)
-    named = named | VersionSet::of(minor_of(version));
-  return named;
+    versions = versions | VersionSet::of(minor_of(version));
+  return versions;
 }
 
 // Warns that the limit does not apply to these versions. Does nothing if the set is empty.
-void warn_of_lapse(const Location& location, const Limit& limit, VersionSet versions,
-                   const std::string& why, std::string hint) {
+void warn_of_uncovered_versions(const Location& location, const Limit& limit, VersionSet versions,
+                                const std::string& reason, std::string hint) {
   std::vector<std::string_view> names;
   for (const tempo::Version minor : tempo::known_versions)
     if (versions.contains(minor)) names.push_back(tempo::to_string(minor));
   if (names.empty()) return;
   location.warning(code::policy_limit_lapses,
                    "the limit on " + in_quotes(limit.path) + " does not apply to Tempo " +
-                       joined(names) + ", " + why,
+                       joined(names) + ", " + reason,
                    std::move(hint));
 }
 
@@ -60,21 +61,21 @@ VersionSet versions_with_path_of(const Limit& limit, bool is_for_tempo_yaml) {
 
 // Returns a copy of the limit for each newer path of its setting. A copy applies only to versions
 // that no longer have the path that the user wrote.
-std::vector<Limit> copies_at_newer_paths(const Limit& limit, VersionSet with_written_path) {
+std::vector<Limit> copies_at_newer_paths(const Limit& limit, VersionSet with_original_path) {
   std::vector<Limit> copies;
   for (std::string& newer_path : tempo::later_places_of(limit.path)) {
     Limit& copy = copies.emplace_back(limit);
-    copy.versions = tempo::versions_with(newer_path) & ~with_written_path;
+    copy.versions = tempo::versions_with(newer_path) & ~with_original_path;
     copy.path = std::move(newer_path);
   }
   return copies;
 }
 
-// Warns if some of the `wanted` versions have the limit's setting at an older path, and advises the
-// user to limit that path instead. Returns the versions with such a path, so that the caller does
-// not warn of them again.
+// Warns if some of the `relevant_versions` have the limit's setting at an older path, and advises
+// the user to limit that path instead. Returns the versions with such a path, so that the caller
+// does not warn of them again.
 VersionSet warn_of_older_paths(const Location& location, const Limit& limit, const TextRule& rule,
-                               VersionSet wanted) {
+                               VersionSet relevant_versions) {
   VersionSet with_any_older_path;
   for (const std::string& older_path : tempo::earlier_places_of(limit.path)) {
     const VersionSet with_older_path = tempo::versions_with(older_path);
@@ -84,10 +85,11 @@ VersionSet warn_of_older_paths(const Location& location, const Limit& limit, con
     const bool is_older_path_limited =
         std::ranges::count(rule.limits, older_path, &Limit::path) > 0;
     if (is_older_path_limited) continue;
-    // The warning also names the versions with both paths, because they may read either path.
-    warn_of_lapse(location, limit, with_older_path & wanted,
-                  "where the setting is " + in_quotes(older_path),
-                  "put the limit on that path instead; it then applies to later versions too");
+    // The warning also lists the versions with both paths, because they may read either path.
+    warn_of_uncovered_versions(
+        location, limit, with_older_path & relevant_versions,
+        "where the setting is " + in_quotes(older_path),
+        "put the limit on that path instead; it then applies to later versions too");
   }
   return with_any_older_path;
 }
@@ -95,36 +97,39 @@ VersionSet warn_of_older_paths(const Location& location, const Limit& limit, con
 }  // namespace
 
 // Sets the versions to which each of the rule's limits applies, adds the copies at newer paths, and
-// warns of lapses. `location` is the rule's node in the policy file.
+// warns of versions that remain uncovered. `location` is the rule's node in the policy file.
 void follow_moved_fields(const TempoSettings& settings, const Location& location, TextRule& rule) {
   const bool is_for_tempo_yaml = rule.format == TextFormat::config;
-  const VersionSet named = named_versions(settings, rule);
+  const VersionSet policy_versions = configured_versions(settings, rule);
   const std::vector<Location> limit_locations = items_under(location, "limits");
   for (std::size_t i = 0; i < limit_locations.size(); ++i) {
     // A reference would dangle, because the loop appends to `rule.limits`.
     const Limit limit = rule.limits[i];
-    const VersionSet with_written_path = versions_with_path_of(limit, is_for_tempo_yaml);
-    // No version lists a path that ends in a name of the user's choice, such as a header below
-    // remote_write_headers. Such a limit keeps its default, and applies to all versions.
-    if (with_written_path.empty()) continue;
-    rule.limits[i].versions = with_written_path;
-    VersionSet limited_or_warned_of = with_written_path;
+    const VersionSet with_original_path = versions_with_path_of(limit, is_for_tempo_yaml);
+    // The version tables do not list paths that end in a user-chosen name, such as a header below
+    // remote_write_headers. A limit on such a path applies to all versions, which is the default.
+    if (with_original_path.empty()) continue;
+    rule.limits[i].versions = with_original_path;
+    VersionSet limited_or_warned_of = with_original_path;
     if (is_for_tempo_yaml) {
-      for (Limit& copy : copies_at_newer_paths(limit, with_written_path)) {
+      for (Limit& copy : copies_at_newer_paths(limit, with_original_path)) {
         limited_or_warned_of = limited_or_warned_of | copy.versions;
         rule.limits.push_back(std::move(copy));
       }
-      const VersionSet with_older_path = warn_of_older_paths(
-          limit_locations[i], limit, rule, named.empty() ? VersionSet::all() : named);
+      const VersionSet with_older_path =
+          warn_of_older_paths(limit_locations[i], limit, rule,
+                              policy_versions.empty() ? VersionSet::all() : policy_versions);
       limited_or_warned_of = limited_or_warned_of | with_older_path;
     }
-    // The remaining versions lack the setting. That is no lapse for a limit that forbids it.
+    // The remaining versions lack the setting, so a limit that forbids it needs no warning.
     if (limit.forbidden) continue;
-    // Versions from before the setting was introduced matter only if the policy names them.
-    const VersionSet wanted = named.empty() ? VersionSet::since(with_written_path.first()) : named;
-    warn_of_lapse(limit_locations[i], limit, wanted & ~limited_or_warned_of,
-                  "where this setting does not exist or has no effect",
-                  "list the versions that you run in tempo.versions, or remove the limit");
+    // Versions from before the setting was introduced matter only if the policy lists them.
+    const VersionSet relevant_versions =
+        policy_versions.empty() ? VersionSet::since(with_original_path.first()) : policy_versions;
+    warn_of_uncovered_versions(
+        limit_locations[i], limit, relevant_versions & ~limited_or_warned_of,
+        "where this setting does not exist or has no effect",
+        "list the versions that you run in tempo.versions, or remove the limit");
   }
 }
 

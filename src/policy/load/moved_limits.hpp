@@ -1,4 +1,4 @@
-// A limit in a policy restricts one of Tempo's settings, and names the setting by its path. Tempo
+// A limit in a policy restricts one of Tempo's settings, which it identifies by its path. Tempo
 // sometimes moves a setting: version 3.0 replaced compactor.compaction by
 // backend_worker.compaction, for example. This header keeps such a limit in force after an upgrade.
 #pragma once
@@ -12,7 +12,7 @@ namespace tempo_admission::policy {
 // Adds to `rule` a copy of each limit for each newer path of its setting. Warns if a limit still
 // does not apply to some version of Tempo.
 //
-// `settings` says which versions the user runs. `location` is the rule's node in the policy file,
+// `settings` has the versions that the user runs. `location` is the rule's node in the policy file,
 // where the warnings are reported. The rule must have been read without error.
 void follow_moved_fields(const TempoSettings& settings, const Location& location, TextRule& rule);
 

@@ -22,7 +22,7 @@ namespace {
 // Describes the valid names of one kind.
 struct NameGrammar {
   std::string_view noun;
-  std::string_view punctuation;  // A glob may have these besides letters and digits.
+  std::string_view punctuation;  // The characters that a glob may have besides letters and digits.
   bool is_dns_name;              // A DNS name has no capitals, and no dash at either end.
   std::size_t max_bytes;
 };

@@ -10,9 +10,9 @@
 
 namespace tempo_admission::policy {
 
-// Says what kind of name a glob must match. Each kind allows different characters.
+// The kind of name that a glob must match. Each kind allows different characters.
 enum class NameOf : std::uint8_t {
-  any,             // Every text is possible, as in the name of a user.
+  any,             // Any string is valid, as in a user name.
   namespace_name,  // A Kubernetes namespace.
   object,          // A Kubernetes object, such as a ConfigMap.
   tenant,          // A tenant of Tempo.

@@ -41,8 +41,8 @@ NamespaceMode read_namespace_mode(const Location& location) {
 
 // Returns whether the glob's namespaces would be in `mode` even without their entry. They would
 // then get the mode of a `later` entry that matches, or else `policy_mode`.
-bool gets_mode_anyway(const std::string& glob, Mode mode, std::span<const NamespaceMode> later,
-                      Mode policy_mode) {
+bool has_same_mode_without_entry(const std::string& glob, Mode mode,
+                                 std::span<const NamespaceMode> later, Mode policy_mode) {
   for (const NamespaceMode& entry : later) {
     if (!may_overlap(entry.namespaces, {glob})) continue;
     if (under_ceiling(entry.mode, policy_mode) != mode) return false;
@@ -51,22 +51,22 @@ bool gets_mode_anyway(const std::string& glob, Mode mode, std::span<const Namesp
   return mode == policy_mode;
 }
 
-// `later` has the entries after `entry`. `decided` has the namespaces that never reach `entry`,
-// because they are exempt or match an earlier entry.
+// `later` holds the entries after `entry`. `shadowed` holds the namespaces that never reach
+// `entry`, because they are exempt or match an earlier entry.
 void warn_if_entry_changes_nothing(const Location& location, const NamespaceMode& entry,
-                                   std::span<const NamespaceMode> later, const Globs& decided,
+                                   std::span<const NamespaceMode> later, const Globs& shadowed,
                                    Mode policy_mode) {
   const Mode mode = under_ceiling(entry.mode, policy_mode);
-  const auto is_decided = [&](const std::string& glob) {
-    return !decided.empty() && includes(decided, {glob});
+  const auto is_shadowed = [&](const std::string& glob) {
+    return !shadowed.empty() && includes(shadowed, {glob});
   };
   const auto is_unaffected = [&](const std::string& glob) {
-    return is_decided(glob) || gets_mode_anyway(glob, mode, later, policy_mode);
+    return is_shadowed(glob) || has_same_mode_without_entry(glob, mode, later, policy_mode);
   };
-  const auto warn = [&](const std::string& why, const char* hint) {
-    location.warning(code::policy_no_effect, "this entry changes nothing: " + why, hint);
+  const auto warn = [&](const std::string& reason, const char* hint) {
+    location.warning(code::policy_no_effect, "this entry changes nothing: " + reason, hint);
   };
-  if (std::ranges::all_of(entry.namespaces, is_decided))
+  if (std::ranges::all_of(entry.namespaces, is_shadowed))
     warn("its namespaces are exempt, or match an earlier entry",
          "the first match decides, so put \"*\" last");
   else if (std::ranges::all_of(entry.namespaces, is_unaffected))
@@ -90,11 +90,11 @@ std::vector<NamespaceMode> read_namespace_modes(const Location& location, Mode s
     location.bad_value("must have at most " + std::to_string(max_namespace_globs) +
                        " names or globs");
   if (!location.report->errors.empty()) return std::vector<NamespaceMode>();
-  Globs decided = std::move(exempt);
+  Globs shadowed = std::move(exempt);
   for (std::size_t i = 0; i < entries.size(); ++i) {
-    warn_if_entry_changes_nothing(items[i], entries[i], std::span(entries).subspan(i + 1), decided,
+    warn_if_entry_changes_nothing(items[i], entries[i], std::span(entries).subspan(i + 1), shadowed,
                                   strictest);
-    decided.insert(decided.end(), entries[i].namespaces.begin(), entries[i].namespaces.end());
+    shadowed.insert(shadowed.end(), entries[i].namespaces.begin(), entries[i].namespaces.end());
   }
   return entries;
 }

@@ -25,7 +25,7 @@ namespace {
 
 // Returns whether the scalar can be written without quotes: it had none, and has only harmless
 // characters. Numbers, booleans and null always pass, so they never turn into quoted strings.
-bool stays_plain(const yaml::Node& scalar) {
+bool can_omit_quotes(const yaml::Node& scalar) {
   const auto is_harmless = [](char c) {
     return is_letter_or_digit(c) || std::string_view("+-._/~").find(c) != std::string_view::npos;
   };
@@ -55,9 +55,9 @@ std::string double_quoted_ascii(std::string_view text) {
 // Returns the origin of the entry's key or value.
 Position origin_in_users_file(const PolicyTree& entry, const yaml::Node& key_or_value,
                               Position parent_origin) {
-  // The reader of Helm values replaces words such as `yes` by `true`, and notes where they were.
+  // to_helm_tree() replaces words such as `yes` by `true`, and records their positions.
   if (entry.replaced_word_at.known()) return entry.replaced_word_at;
-  // The user's file does not have a preset's node, so the parent stands in for the node.
+  // A preset's node is not in the user's file, so its parent's position is used.
   if (entry.from == PolicyTree::From::preset) return parent_origin;
   return key_or_value.written_at();
 }
@@ -92,9 +92,8 @@ PolicyTree tree_of(const yaml::Node& root, PolicyTree::From from) {
   return tree;
 }
 
-// Returns a canonical form for comparing trees: two trees that differ only in layout and in the
-// order of their keys get the same text. The separators are control characters, because a policy
-// hardly contains any.
+// Two trees that differ only in layout and in the order of their keys get the same string. The
+// separators are control characters, because those hardly ever occur in a policy.
 std::string sorted_text(const PolicyTree& tree) {
   std::vector<std::string> parts;
   for (const PolicyTree& child : tree.children)
@@ -107,7 +106,7 @@ std::string flow_text(const PolicyTree& tree) {
   const auto scalar_text = [](const yaml::Node& scalar) {
     const bool is_boolean_for_helm =
         is_one_of(lower_case(scalar.text()), {"y", "yes", "n", "no", "on", "off"});
-    return stays_plain(scalar) && scalar.tag().empty() && !is_boolean_for_helm
+    return can_omit_quotes(scalar) && scalar.tag().empty() && !is_boolean_for_helm
                ? std::string(scalar.text())
                : double_quoted_ascii(scalar.text());
   };
@@ -119,8 +118,8 @@ std::string flow_text(const PolicyTree& tree) {
                                                   : '{' + joined(children) + '}');
 }
 
-// Writes the tree into `text_`. Stops soon after `max_bytes`, because YAML's aliases can make a
-// huge tree of a small file.
+// Writes the tree into `text_`. Stops soon after `max_bytes`, because YAML aliases can expand a
+// small file into a huge tree.
 FlatPolicy::FlatPolicy(const PolicyTree& root, Position root_origin, std::size_t max_bytes)
     : max_bytes_(max_bytes) {
   record_origin(root_origin);
@@ -132,7 +131,7 @@ FlatPolicy::FlatPolicy(const PolicyTree& root, Position root_origin, std::size_t
 Position FlatPolicy::in_file(Position position) const {
   const auto next_node = std::upper_bound(
       std::next(node_starts_.begin()), node_starts_.end(), position,
-      [](Position wanted, const NodeStart& start) { return wanted < start.in_text; });
+      [](Position target, const NodeStart& start) { return target < start.in_text; });
   return std::prev(next_node)->origin;
 }
 
@@ -174,7 +173,7 @@ void FlatPolicy::write_leaf(const yaml::Node& node) {
     return;
   }
   if (!node.tag().empty()) text_.append("!<").append(node.tag()).append("> ");
-  text_ += stays_plain(node) ? std::string(node.text()) : double_quoted_ascii(node.text());
+  text_ += can_omit_quotes(node) ? std::string(node.text()) : double_quoted_ascii(node.text());
 }
 
 // Records the origin of the node that is written next.

@@ -34,8 +34,8 @@ struct PolicyTree {
   yaml::Node key;  // The root and the items of a list have an empty key.
   yaml::Node value;
   From from = From::file;  // Only a node from the file has a position that the user can look up.
-  // These are the entries of a mapping or the items of a list, after any edits. The original
-  // children inside `value` are ignored.
+  // The entries of a mapping or the items of a list, after any edits. The original children inside
+  // `value` are ignored.
   std::vector<PolicyTree> children;
   // In Helm values, a word such as `yes` is replaced by the constant `true`. This member then keeps
   // the position of the user's word.
@@ -54,10 +54,11 @@ struct PolicyTree {
 // kept for the loader to report.
 [[nodiscard]] PolicyTree tree_of(const yaml::Node& root, PolicyTree::From from);
 
-// Returns a canonical text for comparing trees. Layout and the order of keys do not affect it.
+// Returns a canonical string for comparing trees. Layout and the order of keys do not affect it.
 [[nodiscard]] std::string sorted_text(const PolicyTree& tree);
 
-// Returns the tree as one line of YAML, which Helm reads as this program does.
+// Returns the tree as one line of flow-style YAML, quoted so that Helm and this program read the
+// same values from it.
 [[nodiscard]] std::string flow_text(const PolicyTree& tree);
 
 // Writes a tree as YAML in block style, without comments, and maps positions in that text back to
@@ -77,7 +78,7 @@ class FlatPolicy {
  private:
   struct NodeStart {
     Position in_text;
-    Position origin;  // This is the position in the user's file.
+    Position origin;  // The position in the user's file.
   };
 
   void write_children(const PolicyTree& parent, std::size_t indent, Position parent_origin);
@@ -88,9 +89,9 @@ class FlatPolicy {
 
   std::size_t max_bytes_;
   std::string text_;
-  std::uint32_t line_ = 1;              // This is the number of the line that is being written.
-  std::size_t line_start_ = 0;          // This is the offset of that line in text_.
-  std::vector<NodeStart> node_starts_;  // These are in the order of text_.
+  std::uint32_t line_ = 1;              // The number of the line that is being written.
+  std::size_t line_start_ = 0;          // The offset of the current line in text_.
+  std::vector<NodeStart> node_starts_;  // Sorted by their position in text_.
 };
 
 }  // namespace tempo_admission::policy

@@ -1,6 +1,6 @@
-// Describes what each rule and limit of a policy refuses, for the policy's summary and for the list
-// of what its tests must cover. A Refusal is one kind of refused write. It has the finding that
-// would be reported, a description, and the operations on which it can happen.
+// Describes the writes that each rule and limit of a policy refuses, for the policy's summary and
+// for the list of cases that its tests must cover. A Refusal is one kind of refused write. It has
+// the finding that would be reported, a description, and the operations on which it can happen.
 #include "policy/load/refusals.hpp"
 
 #include <string>
@@ -35,10 +35,10 @@ bool can_be_unlimited(const Limit& limit) {
          zero == ZeroMeans::unlimited_if_written;
 }
 
-std::string changers_of(const Users& users) {
-  Globs changers = users.names;
-  for (const std::string& group : users.groups) changers.push_back("the group " + group);
-  return first_few(changers, max_listed_names);
+std::string describe_users(const Users& users) {
+  Globs descriptions = users.names;
+  for (const std::string& group : users.groups) descriptions.push_back("the group " + group);
+  return first_few(descriptions, max_listed_names);
 }
 
 }  // namespace
@@ -50,7 +50,6 @@ std::string summarize_limit(const Limit& limit) {
          (limit.max ? " max " + limit.max->text : "");
 }
 
-// Returns words that say for whom and for how long the limit holds, such as ", for shop".
 std::string describe_scope_and_expiry(const Limit& limit) {
   std::string text;
   if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants, max_listed_names);
@@ -92,8 +91,8 @@ std::vector<Refusal> refusals_of(const Limit& limit) {
   return refusals;
 }
 
-// These refusals list no operations, because they apply to every write of a Service. The rule's own
-// `operations` decide only when annotations are added.
+// These refusals have an empty list of operations, because they apply to every write of a Service.
+// The rule's own `operations` decide only when annotations are added.
 std::vector<Refusal> refusals_of(const ServiceRule& rule) {
   std::vector<std::string> keys;
   for (const AnnotationRule& annotation : rule.annotations) keys.push_back(annotation.key);
@@ -144,7 +143,7 @@ std::vector<Refusal> refusals_of_changes(const TextRule& rule) {
   std::vector<Refusal> refusals;
   if (!rule.allowed_changers.empty())
     refusals.push_back({.finding = &code::tenants_changer_not_allowed,
-                        .what = "a change by anyone but " + changers_of(rule.allowed_changers),
+                        .what = "a change by anyone but " + describe_users(rule.allowed_changers),
                         .operations = {Operation::create, Operation::update, Operation::remove}});
   if (!changes.immutable.empty())
     refusals.push_back({.finding = &code::tenants_immutable_field,

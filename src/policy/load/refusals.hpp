@@ -1,5 +1,6 @@
-// Lists in words the kinds of writes that a policy would refuse, for the policy's summary and for
-// the list of what its tests must cover. No request is decided here.
+// Describes the kinds of writes that a policy would refuse. The descriptions appear in the policy's
+// summary and in the list of cases that its tests must cover. They play no part in deciding
+// requests.
 #pragma once
 
 #include <cstddef>
@@ -18,22 +19,22 @@ inline constexpr std::size_t max_listed_names = 3;
 
 // A Refusal is one kind of write that a rule refuses when the rule is enforced.
 struct Refusal {
-  const FindingInfo* finding;  // This is the reported problem, such as tenants/above-maximum.
-  // This says what is refused, such as "above 50MB" or "a Service without example.com/owner".
+  const FindingInfo* finding;  // The reported problem, such as tenants/above-maximum.
+  // Describes the refused write, such as "above 50MB" or "a Service without example.com/owner".
   std::string what;
   // The refusal can happen on these operations, such as UPDATE, if the rule's setting `operations`
   // includes them. The list is empty if that setting does not affect the refusal.
   std::vector<kube::Operation> operations;
-  // This is true if the refusal goes without saying after the previous refusal in its list. For
-  // example, a limit that refuses values "above 50MB" also refuses the value for "no limit".
+  // Whether this refusal follows from the previous refusal in its list. For example, a limit that
+  // refuses values "above 50MB" also refuses the value for "no limit".
   bool is_implied = false;
 };
 
-// A Limit restricts one of Tempo's settings. Returns words that say for whom and for how long, such
-// as ", for shop, until 2027-01-31". Returns "" for an ordinary limit on all tenants.
+// Describes to which tenants a limit applies and until when, such as ", for shop, until
+// 2027-01-31". Returns "" for an ordinary limit on all tenants.
 [[nodiscard]] std::string describe_scope_and_expiry(const Limit& limit);
 
-// Returns a refusal for each demand of the limit, such as its min, its max or its pattern.
+// Returns a refusal for each constraint of the limit, such as its min, its max or its pattern.
 [[nodiscard]] std::vector<Refusal> refusals_of(const Limit& limit);
 // Returns the refusals of a Service whose annotations are missing or differ from the rule's.
 [[nodiscard]] std::vector<Refusal> refusals_of(const ServiceRule& rule);
@@ -43,7 +44,7 @@ struct Refusal {
 // Returns the rule's refusals that concern who may change or remove tenants, and how.
 [[nodiscard]] std::vector<Refusal> refusals_of_changes(const TextRule& rule);
 
-// Returns a text such as "ingestion.rate_limit_bytes max 50MB".
+// Returns a summary such as "ingestion.rate_limit_bytes max 50MB".
 [[nodiscard]] std::string summarize_limit(const Limit& limit);
 
 }  // namespace tempo_admission::policy

@@ -19,27 +19,27 @@ namespace tempo_admission::policy {
 namespace {
 
 template <class Type>
-bool is_scalar_of(const yaml::Value& value) {
+bool is_scalar_of_type(const yaml::Value& value) {
   return value.kind == yaml::NodeKind::scalar && std::holds_alternative<Type>(value.scalar);
 }
 
 bool is_nonempty_string(const yaml::Value& value) {
-  return is_scalar_of<std::string>(value) && !value.source.text().empty();
+  return is_scalar_of_type<std::string>(value) && !value.source.text().empty();
 }
 
 struct ChartValueType {
-  std::string_view words;
-  bool (*takes)(const yaml::Value&);
+  std::string_view description;
+  bool (*accepts)(const yaml::Value&);
 };
 
-constexpr ChartValueType a_preset{"the name of a preset", is_nonempty_string};
-constexpr ChartValueType a_boolean{"true or false", is_scalar_of<bool>};
-constexpr ChartValueType a_string{"a string", is_scalar_of<std::string>};
-constexpr ChartValueType a_mode{
+constexpr ChartValueType preset_type{"the name of a preset", is_nonempty_string};
+constexpr ChartValueType boolean_type{"true or false", is_scalar_of_type<bool>};
+constexpr ChartValueType string_type{"a string", is_scalar_of_type<std::string>};
+constexpr ChartValueType mode_type{
     "a mode", [](const yaml::Value& value) { return value.kind == yaml::NodeKind::scalar; }};
-constexpr ChartValueType a_list{
+constexpr ChartValueType list_type{
     "a list", [](const yaml::Value& value) { return value.kind == yaml::NodeKind::sequence; }};
-constexpr ChartValueType a_mapping{
+constexpr ChartValueType mapping_type{
     "a mapping", [](const yaml::Value& value) { return value.kind == yaml::NodeKind::mapping; }};
 
 struct ChartPolicyKey {
@@ -47,43 +47,44 @@ struct ChartPolicyKey {
   ChartValueType type;
 };
 
-// This follows the chart's values.schema.json. tests/e2e/test_refused_values.py compares it with
-// Helm.
+// This table mirrors the chart's values.schema.json. tests/e2e/test_refused_values.py checks that
+// Helm agrees with it.
 constexpr auto chart_policy_keys = std::to_array<ChartPolicyKey>({
-    {"preset", a_preset},
-    {"ownersConfirm", a_boolean},
-    {"refuseLosses", a_boolean},
-    {"strictUpdates", a_boolean},
-    {"mode", a_mode},
-    {"lossMode", a_mode},
-    {"workloadMode", a_mode},
-    {"operatorMode", a_mode},
-    {"services", a_list},
-    {"tenants", a_list},
-    {"configs", a_list},
-    {"namespaceModes", a_list},
-    {"retention", a_list},
-    {"suppressions", a_list},
-    {"tempo", a_mapping},
-    {"recognize", a_mapping},
-    {"exempt", a_mapping},
-    {"textLimits", a_mapping},
-    {"severity", a_mapping},
-    {"commonAnnotations", a_mapping},
-    {"inline", a_string},
-    {"existingConfigMap", a_string},
-    {"valuesSecret", a_string},
+    {"preset", preset_type},
+    {"ownersConfirm", boolean_type},
+    {"refuseLosses", boolean_type},
+    {"strictUpdates", boolean_type},
+    {"mode", mode_type},
+    {"lossMode", mode_type},
+    {"workloadMode", mode_type},
+    {"operatorMode", mode_type},
+    {"services", list_type},
+    {"tenants", list_type},
+    {"configs", list_type},
+    {"namespaceModes", list_type},
+    {"retention", list_type},
+    {"suppressions", list_type},
+    {"tempo", mapping_type},
+    {"recognize", mapping_type},
+    {"exempt", mapping_type},
+    {"textLimits", mapping_type},
+    {"severity", mapping_type},
+    {"commonAnnotations", mapping_type},
+    {"inline", string_type},
+    {"existingConfigMap", string_type},
+    {"valuesSecret", string_type},
 });
 
-// Helm deletes a key whose value is null. The chart can do without any key but the preset, which
-// only a policy file replaces.
+// Helm deletes a key whose value is null. The chart tolerates that for every key except `preset`,
+// which may be null only if `inline` has a policy.
 bool is_harmless_null(const yaml::Member& member, const yaml::Value& policy_values) {
-  const yaml::Value* file = find_member(policy_values, "inline");
-  return is_scalar_of<yaml::Null>(member.value) &&
-         (member.key != "preset" || (file != nullptr && is_nonempty_string(*file)));
+  const yaml::Value* inline_policy = find_member(policy_values, "inline");
+  return is_scalar_of_type<yaml::Null>(member.value) &&
+         (member.key != "preset" ||
+          (inline_policy != nullptr && is_nonempty_string(*inline_policy)));
 }
 
-std::string advice_on_unknown_value(std::string_view key) {
+std::string hint_for_unknown_key(std::string_view key) {
   std::vector<std::string_view> names(chart_policy_keys.size());
   std::ranges::transform(chart_policy_keys, names.begin(), &ChartPolicyKey::name);
   const auto nearest = nearest_name(key, names);
@@ -92,19 +93,19 @@ std::string advice_on_unknown_value(std::string_view key) {
 
 }  // namespace
 
-void add_refused_values(const yaml::Value& policy_values, Diagnostics& warnings) {
+void warn_of_values_refused_by_helm(const yaml::Value& policy_values, Diagnostics& warnings) {
   for (const yaml::Member& member : policy_values.members) {
     const auto warn = [&](const std::string& cause, const std::string& hint) {
       warnings.push_back(diagnostic(code::policy_no_effect, member.written.position(),
                                     cause + ", so Helm refuses these values", hint, member.key));
     };
-    const auto* const known =
+    const auto* const known_key =
         std::ranges::find(chart_policy_keys, member.key, &ChartPolicyKey::name);
-    if (known == chart_policy_keys.end())
+    if (known_key == chart_policy_keys.end())
       warn("unknown key " + in_quotes(member.key) + " below 'policy'",
-           advice_on_unknown_value(member.key));
-    else if (!known->type.takes(member.value) && !is_harmless_null(member, policy_values))
-      warn(in_quotes(member.key) + " is not " + std::string(known->type.words),
+           hint_for_unknown_key(member.key));
+    else if (!known_key->type.accepts(member.value) && !is_harmless_null(member, policy_values))
+      warn(in_quotes(member.key) + " is not " + std::string(known_key->type.description),
            "give it such a value, or remove the key");
   }
 }

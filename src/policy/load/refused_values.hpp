@@ -1,4 +1,4 @@
-// The values below `policy` that the chart refuses, although a policy can be made of them.
+// Finds values below `policy` that the Helm chart rejects, even though they yield a valid policy.
 #pragma once
 
 #include "tempo_admission/base/diagnostic.hpp"
@@ -6,7 +6,8 @@
 
 namespace tempo_admission::policy {
 
-// They are warnings, because `serve` takes such values without Helm.
-void add_refused_values(const yaml::Value& policy_values, Diagnostics& warnings);
+// Reports unknown keys and values of the wrong type. These are only warnings, because `serve`
+// accepts such values when it reads them without Helm.
+void warn_of_values_refused_by_helm(const yaml::Value& policy_values, Diagnostics& warnings);
 
 }  // namespace tempo_admission::policy

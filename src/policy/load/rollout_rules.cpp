@@ -26,7 +26,7 @@ bool checks_tempo_config(const TextRule& rule) {
 }
 
 // Returns a rule that checks the creations and updates of objects in this API group.
-RolloutRule rule_for(std::string_view group, std::string name, Mode mode) {
+RolloutRule make_rollout_rule(std::string_view group, std::string name, Mode mode) {
   RolloutRule rule;
   rule.name = std::move(name);
   rule.mode = mode;
@@ -44,7 +44,7 @@ void read_rollout_rules(const Section& file, const InheritedMode& inherited, Mod
   const Mode default_mode =
       std::ranges::any_of(model.texts, checks_tempo_config) ? inherited.mode : Mode::off;
 
-  RolloutRule workloads = rule_for(workload_group, "workloads", default_mode);
+  RolloutRule workloads = make_rollout_rule(workload_group, "workloads", default_mode);
   workloads.filter.selector.requirements = {kube::SelectorRequirement{
       .key = std::string(name_label), .op = kube::SelectorOperator::in, .values = {"tempo"}}};
   workloads.filter.asks_for_tempo = true;
@@ -56,7 +56,7 @@ void read_rollout_rules(const Section& file, const InheritedMode& inherited, Mod
   file.read("workloadMode", workloads.mode, read_mode);
 
   RolloutRule operator_resources =
-      rule_for(operator_group, "operator", under_ceiling(default_mode, Mode::warn));
+      make_rollout_rule(operator_group, "operator", under_ceiling(default_mode, Mode::warn));
   file.read("operatorMode", operator_resources.mode, read_mode);
 
   for (RolloutRule* rule : {&workloads, &operator_resources}) {

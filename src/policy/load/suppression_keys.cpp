@@ -16,18 +16,18 @@ namespace tempo_admission::policy {
 namespace {
 
 // Returns whether a finding with this code can be about one tenant.
-// tests/functional/policy/test_suppressed_tenants.py compares this with real findings.
+// tests/functional/policy/test_suppressed_tenants.py checks this function against real findings.
 bool may_have_tenant(const std::string& finding_code) {
-  const FindingInfo* row = find_finding(finding_code);
-  if (row != nullptr && row->may_have_tenant.has_value()) return *row->may_have_tenant;
-  const Globs of_whole_objects{"annotation/*", "config/*",  "manifest/*",
-                               "scan/*",       "service/*", "tempo/*"};
-  return !matches_any(of_whole_objects, finding_code);
+  const FindingInfo* info = find_finding(finding_code);
+  if (info != nullptr && info->may_have_tenant.has_value()) return *info->may_have_tenant;
+  const Globs object_level_codes{"annotation/*", "config/*",  "manifest/*",
+                                 "scan/*",       "service/*", "tempo/*"};
+  return !matches_any(object_level_codes, finding_code);
 }
 
 // Returns whether a finding with this code can be about the setting at this path.
 bool may_have_path(const std::string& finding_code, const std::string& path) {
-  // The path "retention" is not a setting of Tempo. It stands for the policy's limits on retention.
+  // The path "retention" is not a setting of Tempo. It refers to the policy's limits on retention.
   if (path == retention_path) return finding_code.starts_with("tenants/");
   if (is_newer_field(finding_code)) return true;
   if (finding_code.starts_with("config/"))

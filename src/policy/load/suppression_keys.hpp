@@ -2,7 +2,7 @@
 // `tenants` and `path` narrow it to some tenants or to one setting.
 //
 // Such a key is "idle" if no finding with that code can match it. For example, a finding about a
-// Service never names a tenant. With `tenants`, its suppression would hide nothing.
+// Service is never about a tenant, so a suppression of it with `tenants` would hide nothing.
 #pragma once
 
 #include "policy/policy_reader.hpp"

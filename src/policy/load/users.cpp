@@ -1,4 +1,4 @@
-// Reads the users and groups that a policy names.
+// Reads a list of users and groups from a policy.
 #include <algorithm>
 #include <array>
 #include <string>

@@ -9,7 +9,7 @@
 namespace tempo_admission::policy {
 
 // Compares the YAML of the two policies before they are merged. Adds a warning to `report` for each
-// setting that weakens the preset. The warning names what is left unguarded.
+// setting that weakens the preset. The warning describes the protection that is lost.
 //
 // The file's top-level `mode` and `namespaceModes` get no warning, because lowering them is the
 // intended way to introduce a policy step by step.

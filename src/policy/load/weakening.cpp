@@ -3,8 +3,8 @@
 // for which tenants, and at which path of Tempo's settings.
 //
 // The same policy can weaken a refusal. It can suppress (hide) the refusal's finding, lower the
-// finding's severity, or check only some operations. This file works out the resulting Weakening:
-// the strictest mode that is left (the "ceiling"), and words that explain it in the summary.
+// finding's severity, or check only some operations. This file computes the resulting Weakening:
+// the strictest mode that remains (the "ceiling"), and an explanation for the summary.
 #include "policy/load/weakening.hpp"
 
 #include <algorithm>
@@ -31,37 +31,37 @@ namespace {
 
 // Returns the path that the user wrote in the suppression, which must have a path. The earlier
 // items of `paths` are the names of the same setting in later versions of Tempo.
-const std::string& written_path_of(const Suppression& suppression) {
+const std::string& original_path_of(const Suppression& suppression) {
   return suppression.paths.back();
 }
 
-// Returns whether the suppression names `path` or a section around it, in any version of Tempo.
-bool names_path_or_parent(const Suppression& suppression, const std::string& path) {
+// Returns whether the suppression is for `path` or one of its parents, in any version of Tempo.
+bool covers_whole_path(const Suppression& suppression, const std::string& path) {
   return std::ranges::any_of(
       suppression.paths, [&](const std::string& section) { return is_at_or_below(path, section); });
 }
 
 // Returns whether the suppression covers all or a part of the settings at `path`.
-bool may_touch_path(const Suppression& suppression, const std::string& path) {
-  // A missing path, on either side, stands for all settings.
+bool may_overlap_path(const Suppression& suppression, const std::string& path) {
+  // A missing path, on either side, means all settings.
   if (path.empty() || suppression.paths.empty()) return true;
-  return names_path_or_parent(suppression, path) ||
-         is_at_or_below(written_path_of(suppression), path);
+  return covers_whole_path(suppression, path) ||
+         is_at_or_below(original_path_of(suppression), path);
 }
 
 // Returns whether the suppression may hide some finding within the scope. A suppression with an
-// "idle" key hides nothing: an example is `tenants` for a finding that never names a tenant.
+// "idle" key hides nothing. An example is `tenants` for a finding that is never about one tenant.
 bool may_apply(const Suppression& suppression, const RefusalScope& scope) {
-  return may_touch_path(suppression, scope.path) && !has_idle_key(suppression) &&
+  return may_overlap_path(suppression, scope.path) && !has_idle_key(suppression) &&
          may_overlap(suppression.tenants, scope.tenants) &&
          may_overlap(suppression.namespaces, scope.namespaces);
 }
 
-// Returns a text such as "for shop in staging", or "" if the suppression holds in the whole scope.
-std::string part_suppressed(const Suppression& suppression, const RefusalScope& scope) {
+// Returns a phrase such as "for shop in staging", or "" if the suppression covers the whole scope.
+std::string describe_suppressed_part(const Suppression& suppression, const RefusalScope& scope) {
   std::vector<std::string> parts;
-  if (!suppression.paths.empty() && !names_path_or_parent(suppression, scope.path))
-    parts.push_back("at " + written_path_of(suppression));
+  if (!suppression.paths.empty() && !covers_whole_path(suppression, scope.path))
+    parts.push_back("at " + original_path_of(suppression));
   if (!includes(suppression.tenants, scope.tenants))
     parts.push_back("for " + first_few(suppression.tenants, max_listed_names));
   if (!includes(suppression.namespaces, scope.namespaces))
@@ -71,8 +71,8 @@ std::string part_suppressed(const Suppression& suppression, const RefusalScope& 
 
 }  // namespace
 
-// A suppression of the whole scope turns the refusal off. Narrower suppressions leave the mode as
-// it is, and are only mentioned.
+// A suppression that covers the whole scope turns the refusal off. Narrower suppressions do not
+// change the mode, and only appear in the explanation.
 Weakening weakening_by_suppressions(const FindingInfo& finding, const RefusalScope& scope,
                                     const Model& model, std::chrono::sys_seconds now) {
   const std::string code(finding.code);
@@ -83,34 +83,31 @@ Weakening weakening_by_suppressions(const FindingInfo& finding, const RefusalSco
     // All other changes are still refused, so the summary leaves it out.
     const bool confirms_one_change = !suppression.new_value.empty();
     if (confirms_one_change || !may_apply(suppression, scope)) continue;
-    std::string part = part_suppressed(suppression, scope);
+    std::string part = describe_suppressed_part(suppression, scope);
     const bool covers_whole_scope = part.empty();
     if (covers_whole_scope)
-      return {.ceiling = Mode::off, .words = ", because " + code + " is suppressed"};
+      return {.ceiling = Mode::off, .explanation = ", because " + code + " is suppressed"};
     parts.push_back(std::move(part));
   }
   if (parts.empty()) return Weakening();
   return {.ceiling = Mode::enforce,
-          .words = ", but " + code + " is suppressed " + first_few(parts, max_listed_names)};
+          .explanation = ", but " + code + " is suppressed " + first_few(parts, max_listed_names)};
 }
 
-// `refusable` has the operations on which the refusal could happen. The rule may check all of them,
-// only some, or none.
-Weakening weakening_by_operations(const std::vector<kube::Operation>& refusable,
+Weakening weakening_by_operations(const std::vector<kube::Operation>& refusable_operations,
                                   const ObjectFilter& rule_filter) {
   std::vector<std::string_view> checked;
   std::vector<std::string_view> unchecked;
-  for (const kube::Operation operation : refusable)
+  for (const kube::Operation operation : refusable_operations)
     (covers(rule_filter, operation) ? checked : unchecked).push_back(to_string(operation));
   if (unchecked.empty()) return Weakening();
   if (checked.empty())
     return {.ceiling = Mode::off,
-            .words = ", because operations lacks " + joined(unchecked, " and ")};
-  return {.ceiling = Mode::enforce, .words = ", only on " + joined(checked, " and ")};
+            .explanation = ", because operations lacks " + joined(unchecked, " and ")};
+  return {.ceiling = Mode::enforce, .explanation = ", only on " + joined(checked, " and ")};
 }
 
-// Combines operations, suppressions and severity. If one cause turns the refusal off, the words
-// name only that cause.
+// If one cause turns the refusal off, the explanation mentions only that cause.
 Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope, const Model& model,
                        std::chrono::sys_seconds now) {
   const std::string code(refusal.finding->code);
@@ -123,9 +120,9 @@ Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope, const 
   if (const auto severity = model.severities.find(code);
       severity != model.severities.end() && severity->second == Severity::warning) {
     combined.ceiling = Mode::warn;
-    combined.words += ", because the severity of " + code + " is warning";
+    combined.explanation += ", because the severity of " + code + " is warning";
   }
-  combined.words += suppressed.words;
+  combined.explanation += suppressed.explanation;
   return combined;
 }
 

@@ -1,5 +1,5 @@
 // The command `policy validate` prints a summary of what a policy refuses. Each row describes a
-// Refusal: one kind of write that a rule would refuse, such as a rate "above 50MB". A Refusal names
+// Refusal: one kind of write that a rule would refuse, such as a rate "above 50MB". A Refusal has
 // the finding that would be reported, such as tenants/above-maximum.
 //
 // Three settings of the same policy can weaken a refusal, and the summary must then say so:
@@ -24,36 +24,36 @@
 
 namespace tempo_admission::policy {
 
-// Says what is left of a refusal. A default-constructed Weakening leaves all of it.
+// Describes how much of a refusal remains in effect. The default value means no weakening.
 struct Weakening {
   // The refusal can have at most this mode.
   Mode ceiling = Mode::enforce;
-  // These words explain the weakening at the end of the row, as ", only on CREATE" does.
-  std::string words = {};
+  // The phrase that explains the weakening at the end of the row, such as ", only on CREATE".
+  std::string explanation = {};
 
   friend bool operator==(const Weakening&, const Weakening&) = default;
 };
 
-// Says where a refusal applies.
+// Describes where a refusal applies.
 struct RefusalScope {
-  // The filter says which objects and operations the refusal's rule checks. If it is null, the
-  // operations weaken nothing.
+  // The objects and operations that the refusal's rule checks. If this is null, operations are
+  // ignored.
   const ObjectFilter* filter = nullptr;
-  Globs namespaces = {};  // An empty list stands for all namespaces.
-  Globs tenants = {};     // An empty list stands for all of Tempo's tenants.
-  // This is the path of a setting of Tempo, such as ingestion.rate_limit_bytes, or "" for any.
+  Globs namespaces = {};  // An empty list means all namespaces.
+  Globs tenants = {};     // An empty list means all of Tempo's tenants.
+  // The path of a setting of Tempo, such as ingestion.rate_limit_bytes, or "" for any setting.
   std::string path = {};
 };
 
-// `refusable` has the operations on which a refusal could happen, and `rule_filter` has the
-// operations that its rule checks. If the rule checks none of `refusable`, the ceiling is off. If
-// the rule checks only some, the words name the checked operations.
-[[nodiscard]] Weakening weakening_by_operations(const std::vector<kube::Operation>& refusable,
-                                                const ObjectFilter& rule_filter);
+// Compares the operations on which a refusal could happen with those that its rule checks. If the
+// rule checks none of them, the ceiling is off. If it checks only some, the explanation lists
+// those.
+[[nodiscard]] Weakening weakening_by_operations(
+    const std::vector<kube::Operation>& refusable_operations, const ObjectFilter& rule_filter);
 
-// Looks at the suppressions of `model` that have not expired by `now`. If one hides the finding in
-// the whole scope, the ceiling is off. Otherwise the words name any parts of the scope in which the
-// finding is hidden.
+// Considers the suppressions of `model` that have not expired by `now`. If one hides the finding in
+// the whole scope, the ceiling is off. Otherwise the explanation lists any parts of the scope in
+// which the finding is hidden.
 [[nodiscard]] Weakening weakening_by_suppressions(const FindingInfo& finding,
                                                   const RefusalScope& scope, const Model& model,
                                                   std::chrono::sys_seconds now);
