@@ -1,6 +1,6 @@
 // When a rule of the policy changes, the webhook updates the annotations that it has added to a
 // Service, but must leave the values of other webhooks alone. To tell them apart, it keeps a record
-// in one more annotation, with a line "KEY RULE DIGEST" for each value that it has added.
+// in an extra annotation, with a line "KEY RULE DIGEST" for each value that it has added.
 //
 // This file reads and writes that record.
 #include "policy/services/added_annotations.hpp"
@@ -34,11 +34,11 @@ std::string digest_of_value(std::string_view value) {
 
 }  // namespace
 
-// Returns the built-in value for the claim's rule name and key, if there is one. The values are
-// repeated here from presets/default.yaml, because the loaded policy may have overridden them.
-std::optional<std::string_view> value_of_built_in_rule(const DesiredAnnotation& claim) {
-  const std::string& key = claim.annotation->key;
-  const std::string& rule = claim.rule->name;
+// The built-in values are repeated here from presets/default.yaml, because the loaded policy may
+// have overridden them.
+std::optional<std::string_view> value_of_built_in_rule(const DesiredAnnotation& desired) {
+  const std::string& key = desired.annotation->key;
+  const std::string& rule = desired.rule->name;
   if (is_one_of(rule, {"component-metrics", "single-binary-metrics", "bitnami-metrics"})) {
     if (key == kube::scrape_annotation) return "true";
     if (key == "prometheus.io/path") return "/metrics";
@@ -49,16 +49,16 @@ std::optional<std::string_view> value_of_built_in_rule(const DesiredAnnotation& 
   return std::nullopt;
 }
 
-// A value is read from a file, filled in from the Service as "{{ namespace }}" is, or fixed text.
-bool needs_record_entry(const DesiredAnnotation& claim) {
-  const auto& [key, source] = *claim.annotation;
+// A value has one of three sources: a file, a template such as "{{ namespace }}", or fixed text.
+bool needs_record_entry(const DesiredAnnotation& desired) {
+  const auto& [key, source] = *desired.annotation;
   const bool is_from_file = std::holds_alternative<InjectedValue>(source);
   if (is_from_file) return true;
-  // Of the filled-in values, only prometheus.io/port needs no entry. The webhook recognizes that
-  // value by comparing it with the port of the stored Service.
-  if (claim.depends_on_service()) return key != scraped_port_key;
+  // Among the templates, only prometheus.io/port needs no entry. The webhook recognizes that value
+  // by comparing it with the port of the stored Service.
+  if (desired.depends_on_service()) return key != scraped_port_key;
   const auto fixed_text = std::get<ValueTemplate>(source).literal();
-  return fixed_text != value_of_built_in_rule(claim);
+  return fixed_text != value_of_built_in_rule(desired);
 }
 
 // Anyone can edit the record, so its length is capped and lines without three parts are dropped.
@@ -81,8 +81,9 @@ std::string_view AddedAnnotations::rule_of(std::string_view key, std::string_vie
   return entry->second.rule;
 }
 
-void AddedAnnotations::set(const DesiredAnnotation& claim, std::string_view value) {
-  entries_[claim.annotation->key] = {.rule = claim.rule->name, .digest = digest_of_value(value)};
+void AddedAnnotations::set(const DesiredAnnotation& desired, std::string_view value) {
+  entries_[desired.annotation->key] = {.rule = desired.rule->name,
+                                       .digest = digest_of_value(value)};
 }
 
 void AddedAnnotations::keep_if(const std::function<bool(std::string_view)>& is_present) {

@@ -1,7 +1,7 @@
 // When a rule of the policy changes, the webhook updates the annotations that it has added to a
-// Service. It must leave the values of other webhooks alone, but managedFields do not say which
-// webhook added a value. So the webhook keeps its own record, in one more annotation of the
-// Service.
+// Service. It must leave the values of other webhooks alone, but managedFields do not show which
+// webhook added a value. So the webhook keeps its own "record" in the Service's annotation
+// tempo-admission.io/added.
 #pragma once
 
 #include <functional>
@@ -15,13 +15,14 @@
 namespace tempo_admission::policy {
 
 // The program ships with built-in rules, whose fixed values the webhook recognizes without a
-// record. If the claim's rule has the name of a built-in rule, returns the built-in value for the
-// claim's key, such as "/metrics" for prometheus.io/path. Returns nullopt if there is no such
+// record. If `desired` comes from a rule with a built-in rule's name, returns the built-in value
+// for its key, such as "/metrics" for prometheus.io/path. Returns nullopt if there is no such
 // value.
 [[nodiscard]] std::optional<std::string_view> value_of_built_in_rule(
-    const DesiredAnnotation& claim);
-// Returns whether the webhook needs an entry in the record to recognize the claim's value later.
-[[nodiscard]] bool needs_record_entry(const DesiredAnnotation& claim);
+    const DesiredAnnotation& desired);
+// Returns whether the webhook needs an entry in the record to recognize this value as its own
+// later.
+[[nodiscard]] bool needs_record_entry(const DesiredAnnotation& desired);
 
 // Reads and writes the record. Its text has one entry "KEY RULE DIGEST" per line: the key of an
 // annotation, the name of the rule that added it, and a digest of the value. Malformed lines are
@@ -34,8 +35,8 @@ class AddedAnnotations {
   // Returns the name of the rule that has added exactly this value, or "" if none has.
   [[nodiscard]] std::string_view rule_of(std::string_view key, std::string_view value) const;
 
-  // Records that the claim's rule has given the claim's key this value.
-  void set(const DesiredAnnotation& claim, std::string_view value);
+  // Records that the rule of `desired` has set the annotation to this value.
+  void set(const DesiredAnnotation& desired, std::string_view value);
   // Drops each entry for whose key `is_present` returns false.
   void keep_if(const std::function<bool(std::string_view)>& is_present);
   [[nodiscard]] std::string text() const;

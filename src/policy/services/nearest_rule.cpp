@@ -1,5 +1,5 @@
-// Answers a user's question "why was my Service not annotated?". If no rule of the policy selects a
-// Service of Tempo's, the answer names the rule that comes nearest, for example "rule
+// Answers a user's question "why was my Service not annotated?". If no rule of the policy selects
+// one of Tempo's Services, the answer describes the rule that came closest, for example "rule
 // 'component-metrics' needs a TCP port named http-metrics".
 #include <algorithm>
 #include <cstddef>
@@ -30,9 +30,9 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Says how close a rule came to selecting a Service. A greater value is closer.
+// How close a rule came to selecting a Service. A greater value is closer.
 enum class Closeness : std::uint8_t {
-  other_component,  // The rule asks for other labels or another chart.
+  other_component,  // The rule selects other labels or another chart.
   other_ports,
   other_type,
   only_restricted  // The rule is off, or is restricted, for example to other namespaces.
@@ -40,12 +40,12 @@ enum class Closeness : std::uint8_t {
 
 struct MissedCondition {
   Closeness closeness;
-  std::string words;  // They complete a sentence that starts with the rule's name.
+  std::string description;  // Completes a sentence that starts with the rule's name.
 };
 
 // Returns whether the built-in policies (the presets) skip this Service on purpose, so that there
 // is nothing to explain. Memcached's Service, for example, does not show whether it has metrics.
-bool is_left_out_by_presets(const kube::Object& service) {
+bool is_skipped_by_presets(const kube::Object& service) {
   const auto label = [&](std::string_view key) { return service.labels().find(key).value_or(""); };
   const std::string_view component = label("app.kubernetes.io/component");
   const bool is_headless_of_bitnami =
@@ -54,12 +54,14 @@ bool is_left_out_by_presets(const kube::Object& service) {
          label("app.kubernetes.io/managed-by") == "tempo-operator" || is_headless_of_bitnami;
 }
 
-bool decides_scraping(const ServiceRule& rule) {
+bool sets_scrape_annotation(const ServiceRule& rule) {
   return std::ranges::count(rule.annotations, kube::scrape_annotation, &AnnotationRule::key) > 0;
 }
 
-// Giving any other port the wanted name would only make a target that fails.
-std::string port_wanted_by(const ServiceRule& rule, const std::vector<kube::ServicePort>& ports) {
+// Describes the port that the rule needs. If the Service lacks Tempo's HTTP port, the message says
+// so instead, because renaming another port would only create a scrape target that fails.
+std::string describe_required_port(const ServiceRule& rule,
+                                   const std::vector<kube::ServicePort>& ports) {
   const bool is_built_in =
       std::ranges::count(built_in_model().services, rule.ports, &ServiceRule::ports) > 0;
   if (is_built_in && asks_for_scrapes(rule) && http_ports_of_tempo.first_in(ports) == nullptr)
@@ -68,47 +70,50 @@ std::string port_wanted_by(const ServiceRule& rule, const std::vector<kube::Serv
 }
 
 // Lists why the rule does not apply to the Service. The list is never empty.
-std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Review& review) {
+std::vector<MissedCondition> find_missed_conditions(const ServiceRule& rule, const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   const std::vector<kube::ServicePort> ports = request.object.service_ports();
   std::vector<MissedCondition> missed;
   if (rule.mode == Mode::off)
-    missed.push_back({.closeness = Closeness::only_restricted, .words = "is off"});
+    missed.push_back({.closeness = Closeness::only_restricted, .description = "is off"});
   if (const Mismatch cause = mismatch(rule.filter, request.object, request);
       cause != Mismatch::none) {
     const bool is_for_other_component = cause == Mismatch::labels || cause == Mismatch::chart;
     missed.push_back({.closeness = is_for_other_component ? Closeness::other_component
                                                           : Closeness::only_restricted,
-                      .words = missed_condition(rule.filter, request)});
+                      .description = missed_condition(rule.filter, request)});
   }
   if (!takes_type(rule, request.object))
-    missed.push_back({.closeness = Closeness::other_type, .words = type_wanted_by(rule)});
+    missed.push_back({.closeness = Closeness::other_type, .description = type_wanted_by(rule)});
   if (!rule.ports.empty() && rule.ports.first_in(ports) == nullptr)
-    missed.push_back({.closeness = Closeness::other_ports, .words = port_wanted_by(rule, ports)});
+    missed.push_back(
+        {.closeness = Closeness::other_ports, .description = describe_required_port(rule, ports)});
   if (rule.without_ports.first_in(ports) != nullptr)
-    missed.push_back({.closeness = Closeness::other_ports,
-                      .words = "is not for a Service with a port " + rule.without_ports.words()});
+    missed.push_back(
+        {.closeness = Closeness::other_ports,
+         .description = "is not for a Service with a port " + rule.without_ports.words()});
   // If every other condition is met, only the rule's `operations` can have left the Service out.
   if (missed.empty())
     missed.push_back({.closeness = Closeness::only_restricted,
-                      .words = "adds nothing in this operation (operations)"});
+                      .description = "adds nothing in this operation (operations)"});
   return missed;
 }
 
-// A Service can opt out of a rule with an annotation, such as prometheus.io/scrape: "false". Names
-// the rules that would otherwise have added something, or returns nullopt if there are none.
-std::optional<std::string> skipped_by_annotation(const DesiredAnnotations& wanted,
-                                                 const kube::Object& service) {
+// A Service can opt out of a rule with an annotation, such as prometheus.io/scrape: "false".
+// Returns a message that lists the rules which would otherwise have added something, or nullopt if
+// there are none.
+std::optional<std::string> explain_annotation_opt_out(const DesiredAnnotations& desired_annotations,
+                                                      const kube::Object& service) {
   const auto is_missing = [&](const AnnotationRule& annotation) {
     return !service.annotations().contains(annotation.key);
   };
   std::vector<std::string> skips;
-  for (const ServiceRule* rule : wanted.selecting_rules())
+  for (const ServiceRule* rule : desired_annotations.selecting_rules())
     for (const LabelGlobs& opt_out : rule->skip_when_annotation) {
       if (!has_any({opt_out}, service.annotations())) continue;
       if (std::ranges::none_of(rule->annotations, is_missing)) continue;
       // An opt-out that the policy itself sets is intended, and needs no explanation.
-      if (wanted.has_claim_on(opt_out.key)) continue;
+      if (desired_annotations.contains_key(opt_out.key)) continue;
       skips.push_back("rule " + in_quotes(rule->name) + " skips it because of its annotation " +
                       opt_out.key + " (skipWhenAnnotation)");
     }
@@ -116,8 +121,9 @@ std::optional<std::string> skipped_by_annotation(const DesiredAnnotations& wante
 }
 
 // When a policy extends a preset and turns a built-in rule off, loading removes that rule. Returns
-// the policy's rules and the removed ones in the mode `off`, so that the answer can name them.
-std::vector<ServiceRule> with_removed_rules(const Model& model) {
+// the policy's rules plus the removed ones, with the mode `off`, so that the explanation can
+// mention them.
+std::vector<ServiceRule> service_rules_including_removed(const Model& model) {
   std::vector<ServiceRule> rules = model.services;
   for (const ServiceRule& built_in_rule : built_in_model().services)
     if (is_one_of(built_in_rule.name, model.removed_rules))
@@ -129,14 +135,15 @@ struct NearMiss {
   std::size_t misses = 0;
   Closeness closeness = Closeness::other_component;
   bool is_off = false;
-  std::string sentence;  // It has the name of the rule and its first missed condition.
+  std::string sentence;  // The name of the rule, followed by its first missed condition.
 };
 
 // The nearest rule misses the fewest conditions, and Closeness breaks a tie.
-std::optional<NearMiss> nearest_miss(const std::vector<ServiceRule>& rules, const Review& review) {
+std::optional<NearMiss> find_nearest_miss(const std::vector<ServiceRule>& rules,
+                                          const Review& review) {
   std::optional<NearMiss> nearest;
   for (const ServiceRule& rule : rules) {
-    const auto missed = conditions_missed(rule, review);
+    const auto missed = find_missed_conditions(rule, review);
     const Closeness closeness = missed.front().closeness;
     const bool is_nearer = !nearest || missed.size() < nearest->misses ||
                            (missed.size() == nearest->misses && closeness > nearest->closeness);
@@ -144,22 +151,25 @@ std::optional<NearMiss> nearest_miss(const std::vector<ServiceRule>& rules, cons
     nearest = {.misses = missed.size(),
                .closeness = closeness,
                .is_off = rule.mode == Mode::off,
-               .sentence = "rule " + in_quotes(rule.name) + ' ' + missed.front().words};
+               .sentence = "rule " + in_quotes(rule.name) + ' ' + missed.front().description};
   }
   return nearest;
 }
 
-// Explains a Service that only rules about other annotations select. It is no surprise that such a
-// Service is not scraped if the rule for that is off, or is meant for other components.
-std::optional<NotSelectedReason> why_not_scraped(const DesiredAnnotations& wanted,
-                                                 const Review& review) {
-  const auto is_about_scraping = [](const ServiceRule* rule) { return decides_scraping(*rule); };
+// Explains why a Service gets no Prometheus annotations although rules for other annotations select
+// it. Returns nullopt if the nearest scraping rule is off or is for other components, because the
+// user then does not expect the annotations.
+std::optional<NotSelectedReason> explain_why_not_scraped(
+    const DesiredAnnotations& desired_annotations, const Review& review) {
+  const auto is_about_scraping = [](const ServiceRule* rule) {
+    return sets_scrape_annotation(*rule);
+  };
   if (review.request.object.annotations().contains(kube::scrape_annotation) ||
-      std::ranges::any_of(wanted.selecting_rules(), is_about_scraping))
+      std::ranges::any_of(desired_annotations.selecting_rules(), is_about_scraping))
     return std::nullopt;
-  std::vector<ServiceRule> rules = with_removed_rules(review.model);
-  std::erase_if(rules, std::not_fn(decides_scraping));
-  const auto miss = nearest_miss(rules, review);
+  std::vector<ServiceRule> rules = service_rules_including_removed(review.model);
+  std::erase_if(rules, std::not_fn(sets_scrape_annotation));
+  const auto miss = find_nearest_miss(rules, review);
   if (!miss || miss->is_off || miss->closeness == Closeness::other_component) return std::nullopt;
   return NotSelectedReason{"it gets no annotations for Prometheus, because " + miss->sentence};
 }
@@ -175,15 +185,17 @@ std::optional<NotSelectedReason> explain_why_no_rule_selects(const Policy& polic
     return std::nullopt;
   const Review review{question, in_namespace(policy, question).model()};
   const bool is_exempted = is_exempt(review.model.exempt, request);
-  DesiredAnnotations wanted(review, request.object);
-  if (auto opt_out = skipped_by_annotation(wanted, request.object); opt_out && !is_exempted)
+  DesiredAnnotations desired_annotations(review, request.object);
+  if (auto opt_out = explain_annotation_opt_out(desired_annotations, request.object);
+      opt_out && !is_exempted)
     return NotSelectedReason{*opt_out};
   const bool belongs_to_tempo = is_recognized(policy, request.object);
-  if (!belongs_to_tempo || is_left_out_by_presets(request.object)) return std::nullopt;
+  if (!belongs_to_tempo || is_skipped_by_presets(request.object)) return std::nullopt;
   if (is_exempted) return NotSelectedReason{"the policy exempts this namespace or user"};
-  if (auto unscraped = explain_unscraped_port(review, wanted)) return unscraped;
-  if (!wanted.selecting_rules().empty()) return why_not_scraped(wanted, review);
-  const auto miss = nearest_miss(with_removed_rules(review.model), review);
+  if (auto unscraped = explain_unscraped_port(review, desired_annotations)) return unscraped;
+  if (!desired_annotations.selecting_rules().empty())
+    return explain_why_not_scraped(desired_annotations, review);
+  const auto miss = find_nearest_miss(service_rules_including_removed(review.model), review);
   return miss ? std::optional(NotSelectedReason{miss->sentence}) : std::nullopt;
 }
 

@@ -23,18 +23,20 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether some webhook has added the annotation, and no rule wants the key now.
-bool is_left_by_some_webhook(const kube::Object& service, std::string_view key,
-                             const DesiredAnnotations& wanted) {
-  return !wanted.has_claim_on(key) && author_of_annotation(service, key) == kube::Author::webhook;
+// Returns whether some webhook has added the annotation, and no rule sets that key any more.
+bool is_webhook_leftover(const kube::Object& service, std::string_view key,
+                         const DesiredAnnotations& desired_annotations) {
+  return !desired_annotations.contains_key(key) &&
+         author_of_annotation(service, key) == kube::Author::webhook;
 }
 
 // Leftover prometheus.io/ annotations are worth a report while they cause scrapes. They also matter
 // when the user has turned every rule off in order to clean up.
-bool prometheus_leftovers_matter(const Policy& policy, const kube::Object& service,
-                                 const DesiredAnnotations& wanted) {
-  const bool is_still_scraped = service.annotations().find(kube::scrape_annotation) == "true" &&
-                                is_left_by_some_webhook(service, kube::scrape_annotation, wanted);
+bool should_report_prometheus_leftovers(const Policy& policy, const kube::Object& service,
+                                        const DesiredAnnotations& desired_annotations) {
+  const bool is_still_scraped =
+      service.annotations().find(kube::scrape_annotation) == "true" &&
+      is_webhook_leftover(service, kube::scrape_annotation, desired_annotations);
   const bool is_every_rule_off = std::ranges::all_of(
       policy.model().services, [](const ServiceRule& rule) { return rule.mode == Mode::off; });
   return is_still_scraped || is_every_rule_off;
@@ -42,7 +44,7 @@ bool prometheus_leftovers_matter(const Policy& policy, const kube::Object& servi
 
 }  // namespace
 
-// Returns whether the object is recognized as a part of Tempo. The name label usually says so.
+// Returns whether the object is recognized as a part of Tempo, usually by its name label.
 bool is_recognized(const Policy& policy, const kube::Object& object) {
   if (object.labels().find("app.kubernetes.io/name") == "tempo") return true;
   // A rule for Tempo may accept more, for example with the selector `name in (tempo, my-traces)`.
@@ -56,7 +58,7 @@ bool shares_annotations_with_other_service(const kube::Object& service) {
   return matches(charts, service.labels().find(helm_chart_label).value_or(""));
 }
 
-// The webhook lists the values that it has added to a Service in one more annotation, the record.
+// The webhook lists the values that it has added to a Service in an extra annotation, the record.
 // Returns whether the text of a record lists this key with this value.
 bool is_annotation_recorded(std::string_view record, std::string_view key, std::string_view value) {
   return !AddedAnnotations(record).rule_of(key, value).empty();
@@ -68,9 +70,10 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
   if (is_exempt(policy.model().exempt, question.request)) return keys;
   const AddedAnnotations record(service.annotations().find(added_annotation).value_or(""));
   const Review review{question, policy.model()};
-  const DesiredAnnotations wanted(review, service);
-  const bool reports_prometheus_keys = prometheus_leftovers_matter(policy, service, wanted);
-  // The rules that ship with the program add prometheus.io/ keys, and write no record of them.
+  const DesiredAnnotations desired_annotations(review, service);
+  const bool reports_prometheus_keys =
+      should_report_prometheus_leftovers(policy, service, desired_annotations);
+  // The built-in rules add prometheus.io/ keys without recording them.
   const auto is_from_built_in_rule = [&](std::string_view key) {
     return key.starts_with("prometheus.io/") && is_recognized(policy, service);
   };
@@ -78,7 +81,8 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
     const bool is_in_record = !record.rule_of(key, value.string_or_empty()).empty();
     const bool is_candidate =
         is_in_record || (reports_prometheus_keys && is_from_built_in_rule(key));
-    if (is_candidate && is_left_by_some_webhook(service, key, wanted)) keys.emplace_back(key);
+    if (is_candidate && is_webhook_leftover(service, key, desired_annotations))
+      keys.emplace_back(key);
   }
   return keys;
 }
@@ -100,7 +104,8 @@ bool is_workload_service_scraped(const Policy& policy, const kube::AdmissionRequ
     if (!asks_for_scrapes(rule)) continue;
     const Mismatch cause = mismatch(rule.filter, workload.object, workload);
     const bool is_selected = cause == Mismatch::none;
-    // A rule for numbered ports only adds to the others, so it can leave out what they scrape.
+    // A rule that selects ports by number only supplements the other rules. If it skips the
+    // workload, they may still scrape it.
     if (!rule.ports.numbers.empty() && (!is_selected || rule.mode == Mode::off)) continue;
     // The rule would select the workload, but the user has excluded it with `skipWhenLabel`.
     const bool is_excluded = cause == Mismatch::skipped;

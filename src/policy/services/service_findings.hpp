@@ -1,10 +1,9 @@
-// Words the findings about a Service's annotations. Each finding has a message, and a hint on what
-// to do. The caller decides which finding applies.
+// Builds the findings about a Service's annotations. Each finding has a message and a hint. The
+// caller decides which finding applies.
 //
-// An Addition is a value that the webhook plans to write for a claim. A Deviation is a claim that
-// stays unmet: the Service keeps another value, or the rule's value is a template, such as {{ label
-// "team" }}, that cannot be filled in. A ServiceWrite is the creation or update of the Service that
-// is under review.
+// An Addition is a value that the webhook plans to write. A Deviation is a desired annotation that
+// the Service will not match: the Service keeps another value, or the rule's template cannot be
+// filled in. A ServiceWrite is the creation or update of the Service that is under review.
 #pragma once
 
 #include <string>
@@ -25,24 +24,25 @@ namespace tempo_admission::policy {
                                          std::string_view key, std::string message,
                                          std::string hint);
 
-// Returns the finding that the Service has another value than the rule wants, for a write that is
-// tolerated. The hint says how to repair the value later.
-[[nodiscard]] Finding different_value(ServiceWrite& write, const Deviation& deviation);
+// Returns the finding that the Service's value differs from the rule's, for a write that is
+// allowed. The hint says how to repair the value later.
+[[nodiscard]] Finding different_value_finding(ServiceWrite& write, const Deviation& deviation);
 
-// Returns the same finding for a write that the rule refuses. The hint says what to change so that
-// the write is accepted.
-[[nodiscard]] Finding refused_value(ServiceWrite& write, const Deviation& deviation);
+// Returns the finding that the Service's value differs from the rule's, for a write that is
+// refused. The hint says what to change so that the write is accepted.
+[[nodiscard]] Finding refused_value_finding(ServiceWrite& write, const Deviation& deviation);
 
 // Returns the finding that the template of a value cannot be filled in.
-[[nodiscard]] Finding unresolved_template(ServiceWrite& write, const Deviation& deviation);
+[[nodiscard]] Finding unresolved_template_finding(ServiceWrite& write, const Deviation& deviation);
 
 // Returns the finding that a planned addition was not made, because the rule only warns or audits,
 // or because the mutating webhook did not run. `info` gives the code of the finding.
-[[nodiscard]] Finding unapplied_addition(ServiceWrite& write, const Addition& addition,
-                                         const FindingInfo& info);
+[[nodiscard]] Finding unapplied_addition_finding(ServiceWrite& write, const Addition& addition,
+                                                 const FindingInfo& info);
 
 // Returns the finding that a mandatory annotation is missing, and that the webhook cannot add it in
 // this write.
-[[nodiscard]] Finding missing_without_addition(ServiceWrite& write, const DesiredAnnotation& claim);
+[[nodiscard]] Finding unaddable_annotation_finding(ServiceWrite& write,
+                                                   const DesiredAnnotation& desired);
 
 }  // namespace tempo_admission::policy

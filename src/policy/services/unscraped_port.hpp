@@ -1,6 +1,6 @@
-// A Service that is written by hand may have Tempo's label and HTTP port, and still get no
-// annotations for Prometheus: its port has an unknown name, or it is headless. Its owner expects
-// them, and so is told how to get them.
+// A hand-written Service may have Tempo's label and HTTP port, and still get no annotations for
+// Prometheus, because its port has an unknown name or because it is headless. Its owner expects the
+// annotations, so these functions explain how to get them.
 #pragma once
 
 #include <optional>
@@ -12,12 +12,13 @@
 
 namespace tempo_admission::policy {
 
-// Returns the reason and the cure for a report. Returns nullopt if anything else keeps the
-// annotations away, such as an opt-out, or if something sets prometheus.io/scrape.
-[[nodiscard]] std::optional<NotSelectedReason> explain_unscraped_port(const Review& review,
-                                                                      DesiredAnnotations& wanted);
+// Returns the reason and a hint for a report. Returns nullopt if the annotations are missing for
+// any other reason, such as an opt-out, or if the Service or a rule sets prometheus.io/scrape.
+[[nodiscard]] std::optional<NotSelectedReason> explain_unscraped_port(
+    const Review& review, DesiredAnnotations& desired_annotations);
 
-// Warns the writer of the same, if the write creates the Service or gives it Tempo's label.
-void warn_of_unscraped_port(const Review& review, DesiredAnnotations& wanted, Decision& decision);
+// Warns about an unscraped HTTP port, if the write creates the Service or gives it Tempo's label.
+void warn_of_unscraped_port(const Review& review, DesiredAnnotations& desired_annotations,
+                            Decision& decision);
 
 }  // namespace tempo_admission::policy

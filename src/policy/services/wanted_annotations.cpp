@@ -1,5 +1,5 @@
-// Finds the rules of the policy that select a Service, and collects their claims. If several rules
-// claim the same key, this file settles which rule decides the value.
+// Finds the rules of the policy that select a Service, and collects their desired annotations. If
+// several rules set the same key, this file decides which rule determines the value.
 //
 // Two options make a rule's annotations mandatory: `exact` refuses any other value, and `required`
 // refuses a Service that ends up without the annotation.
@@ -32,7 +32,7 @@ bool DesiredAnnotation::depends_on_service() const {
 DesiredAnnotations::DesiredAnnotations(const Review& review, const kube::Object& service)
     : review_(review), request_(review.request), service_(service) {
   const Model& model = review.model;
-  std::size_t max_claims = 0;
+  std::size_t max_annotations = 0;
   for (const auto& rule : model.services) {
     if (!is_selected_by(rule)) continue;
     const bool is_mandatory = rule.makes_demands();
@@ -41,17 +41,18 @@ DesiredAnnotations::DesiredAnnotations(const Review& review, const kube::Object&
     const bool has_work = may_add(rule) || is_mandatory || may_put_back(rule);
     if (!has_work) continue;
     selecting_rules_.push_back(&rule);
-    max_claims += rule.annotations.size() + model.common_annotations.size();
+    max_annotations += rule.annotations.size() + model.common_annotations.size();
   }
-  claims_.reserve(max_claims);
-  // Earlier claims take precedence. Rules with `exact` go first, so that no other rule overrides
-  // them. The policy's `commonAnnotations`, which every rule adds besides its own, go last.
+  effective_.reserve(max_annotations);
+  // Annotations that are collected earlier take precedence. Rules with `exact` come first, so that
+  // no other rule overrides them. The policy's `commonAnnotations`, which every rule adds besides
+  // its own, come last.
   for (std::size_t index = 0; index < selecting_rules_.size(); ++index)
-    if (selecting_rules_[index]->is_exact) claim_own_annotations(index);
+    if (selecting_rules_[index]->is_exact) collect_own_annotations(index);
   for (std::size_t index = 0; index < selecting_rules_.size(); ++index)
-    if (!selecting_rules_[index]->is_exact) claim_own_annotations(index);
+    if (!selecting_rules_[index]->is_exact) collect_own_annotations(index);
   for (std::size_t index = 0; index < selecting_rules_.size(); ++index)
-    claim_common_annotations(index);
+    collect_common_annotations(index);
 }
 
 bool DesiredAnnotations::is_selected_by(const ServiceRule& rule) {
@@ -60,16 +61,16 @@ bool DesiredAnnotations::is_selected_by(const ServiceRule& rule) {
 }
 
 // Returns whether the rule's `operations` (CREATE, UPDATE) let it add annotations in this request.
-// A change to the type LoadBalancer counts as a creation, because the cloud creates the balancer
-// then.
+// A change to the type LoadBalancer counts as a creation, because the cloud provider creates the
+// load balancer at that point.
 bool DesiredAnnotations::may_add(const ServiceRule& rule) const {
   return review_.is_covered_by(rule.filter) ||
          (covers(rule.filter, kube::Operation::create) && becomes_load_balancer(request_));
 }
 
-// Returns whether the stored Service has one of the rule's annotations. If an update drops such an
-// annotation, even a rule that may add nothing can put it back. A Service can opt out of the rule's
-// own annotations (`skipWhenAnnotation`), but not out of the common annotations.
+// Returns whether the stored Service has one of the rule's annotations. If an update removes such
+// an annotation, the rule can put it back even if may_add() is false. A Service can opt out of the
+// rule's own annotations (`skipWhenAnnotation`), but not out of the common annotations.
 bool DesiredAnnotations::may_put_back(const ServiceRule& rule) const {
   const auto is_stored = [&](const AnnotationRule& annotation) {
     return request_.old_object.annotations().contains(annotation.key);
@@ -79,24 +80,24 @@ bool DesiredAnnotations::may_put_back(const ServiceRule& rule) const {
          std::ranges::any_of(review_.model.common_annotations, is_stored);
 }
 
-void DesiredAnnotations::claim_own_annotations(std::size_t rule_index) {
+void DesiredAnnotations::collect_own_annotations(std::size_t rule_index) {
   const ServiceRule* rule = selecting_rules_[rule_index];
   if (has_any(rule->skip_when_annotation, service_.annotations())) return;
   const bool rule_may_add = may_add(*rule);
   const bool is_mandatory = rule->makes_demands();
   for (const auto& annotation : rule->annotations) {
-    const DesiredAnnotation claim{.annotation = &annotation,
-                                  .rule = rule,
-                                  .rule_index = rule_index,
-                                  .is_exact = rule->is_exact,
-                                  .may_add = rule_may_add};
-    add_if_key_is_free(claim);
+    const DesiredAnnotation desired{.annotation = &annotation,
+                                    .rule = rule,
+                                    .rule_index = rule_index,
+                                    .is_exact = rule->is_exact,
+                                    .may_add = rule_may_add};
+    add_if_key_is_free(desired);
     // The key must be present even if another rule decides its value.
-    if (is_mandatory) mandatory_claims_.push_back(claim);
+    if (is_mandatory) mandatory_.push_back(desired);
   }
 }
 
-void DesiredAnnotations::claim_common_annotations(std::size_t rule_index) {
+void DesiredAnnotations::collect_common_annotations(std::size_t rule_index) {
   const ServiceRule* rule = selecting_rules_[rule_index];
   for (const auto& annotation : review_.model.common_annotations)
     add_if_key_is_free({.annotation = &annotation,
@@ -106,27 +107,27 @@ void DesiredAnnotations::claim_common_annotations(std::size_t rule_index) {
                         .may_add = may_add(*rule)});
 }
 
-void DesiredAnnotations::add_if_key_is_free(const DesiredAnnotation& claim) {
-  const std::string& key = claim.annotation->key;
-  // A claim with nothing to add, to refuse or to put back leaves the key to later rules.
-  if (!claim.may_add && !claim.is_exact && !request_.old_object.annotations().contains(key)) return;
-  for (const DesiredAnnotation& earlier : claims_) {
+void DesiredAnnotations::add_if_key_is_free(const DesiredAnnotation& desired) {
+  const std::string& key = desired.annotation->key;
+  // If the rule can neither add, refuse nor put back this annotation, later rules may have the key.
+  if (!desired.may_add && !desired.is_exact && !request_.old_object.annotations().contains(key))
+    return;
+  for (const DesiredAnnotation& earlier : effective_) {
     // A rule that only warns or audits patches nothing, so it cannot take a key from an enforced
-    // rule. Both claims stay in that case.
-    if (claim.is_enforced() && !earlier.is_enforced()) continue;
+    // rule. Both desired annotations are kept in that case.
+    if (desired.is_enforced() && !earlier.is_enforced()) continue;
     if (earlier.annotation->key == key) return;
   }
-  claims_.push_back(claim);
+  effective_.push_back(desired);
 }
 
-bool DesiredAnnotations::has_claim_on(std::string_view key) const {
+bool DesiredAnnotations::contains_key(std::string_view key) const {
   return std::ranges::any_of(
-      claims_, [&](const DesiredAnnotation& claim) { return claim.annotation->key == key; });
+      effective_, [&](const DesiredAnnotation& desired) { return desired.annotation->key == key; });
 }
 
-// Returns the claim's value for this Service, or the reason why its template cannot be filled in.
-Result<std::string> DesiredAnnotations::value_of(const DesiredAnnotation& claim) {
-  const auto& [key, source] = *claim.annotation;
+Result<std::string> DesiredAnnotations::value_of(const DesiredAnnotation& desired) {
+  const auto& [key, source] = *desired.annotation;
   // An injected value comes from a file. If that file has not been read, the Service's present
   // value is accepted.
   if (const auto* injected = std::get_if<InjectedValue>(&source))

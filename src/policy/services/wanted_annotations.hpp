@@ -1,8 +1,7 @@
-// A rule of the policy selects Services and lists annotations for them, such as example.com/team:
-// tracing. This header finds the rules that select one Service, and the annotations that the
-// Service should therefore have.
+// A rule of the policy selects Services and lists annotations for them. This header finds the rules
+// that select one Service, and the annotations that the Service should therefore have.
 //
-// By default, a rule only adds what is missing. A rule with the option `exact` also refuses any
+// By default, a rule only adds missing annotations. A rule with the option `exact` also refuses any
 // other value, and a rule with `required` refuses a Service that ends up without the annotation.
 #pragma once
 
@@ -25,14 +24,14 @@ namespace tempo_admission::policy {
 // the Service's, because Prometheus connects to the pods.
 inline constexpr std::string_view scraped_port_key = "prometheus.io/port";
 
-// A claim is one annotation that one rule wants on the Service.
+// One annotation that one rule wants the Service to have.
 struct DesiredAnnotation {
-  const AnnotationRule* annotation;  // This has the key and the value as the policy gives them.
+  const AnnotationRule* annotation;  // The key and the value as the policy defines them.
   const ServiceRule* rule;
-  std::size_t rule_index;  // This is an index into DesiredAnnotations::selecting_rules().
+  std::size_t rule_index;  // An index into DesiredAnnotations::selecting_rules().
   bool is_exact = false;   // The rule's option `exact` applies to this annotation.
-  // A rule can be limited to CREATE or to UPDATE. In the other operation, the rule may add nothing
-  // new. The rule may still put back a stored annotation that an update drops.
+  // False if the rule's `operations` exclude this request. The rule then adds nothing new, but may
+  // still put back a stored annotation that an update removes.
   bool may_add = true;
 
   [[nodiscard]] bool is_enforced() const { return rule->mode == Mode::enforce; }
@@ -40,8 +39,8 @@ struct DesiredAnnotation {
   [[nodiscard]] bool depends_on_service() const;
 };
 
-// Collects the claims on one Service. `review` has the admission request and the policy, and
-// `service` is the request's new or stored object. The class borrows both.
+// Collects the desired annotations of one Service. `review` holds the admission request and the
+// policy, and `service` is the request's new or stored object. Both must outlive this object.
 class DesiredAnnotations {
  public:
   DesiredAnnotations(const Review& review, const kube::Object& service);
@@ -51,19 +50,17 @@ class DesiredAnnotations {
   [[nodiscard]] const std::vector<const ServiceRule*>& selecting_rules() const {
     return selecting_rules_;
   }
-  // Returns the claims that decide the values. If several rules want the same key, the claims that
-  // lose are left out.
-  [[nodiscard]] const std::vector<DesiredAnnotation>& claims() const { return claims_; }
-  // Returns the claims of all rules with `required` or `exact`, for checking that their keys are
-  // present. A claim is listed here even if another rule decides the value.
-  [[nodiscard]] const std::vector<DesiredAnnotation>& mandatory_claims() const {
-    return mandatory_claims_;
-  }
-  // Returns whether some rule wants an annotation with this key.
-  [[nodiscard]] bool has_claim_on(std::string_view key) const;
-  // Returns the claim's value for this Service. The error says what the Service lacks to fill in
-  // the template, such as a label.
-  [[nodiscard]] Result<std::string> value_of(const DesiredAnnotation& claim);
+  // Returns the desired annotations that determine the values. If several rules set the same key,
+  // the overridden ones are left out.
+  [[nodiscard]] const std::vector<DesiredAnnotation>& effective() const { return effective_; }
+  // Returns the desired annotations of all rules with `required` or `exact`, whose keys must be
+  // present. An annotation is listed here even if another rule determines its value.
+  [[nodiscard]] const std::vector<DesiredAnnotation>& mandatory() const { return mandatory_; }
+  // Returns whether some rule sets an annotation with this key.
+  [[nodiscard]] bool contains_key(std::string_view key) const;
+  // Returns the desired value for this Service. If a template cannot be filled in, the error
+  // describes what the Service lacks, such as a label.
+  [[nodiscard]] Result<std::string> value_of(const DesiredAnnotation& desired);
   // Returns the Service's ports, which are parsed on the first call.
   [[nodiscard]] const std::vector<kube::ServicePort>& ports();
 
@@ -72,17 +69,17 @@ class DesiredAnnotations {
   [[nodiscard]] bool may_add(const ServiceRule& rule) const;
   [[nodiscard]] bool may_put_back(const ServiceRule& rule) const;
   // A rule has its own `annotations`. All rules also share the policy's `commonAnnotations`.
-  void claim_own_annotations(std::size_t rule_index);
-  void claim_common_annotations(std::size_t rule_index);
-  void add_if_key_is_free(const DesiredAnnotation& claim);
+  void collect_own_annotations(std::size_t rule_index);
+  void collect_common_annotations(std::size_t rule_index);
+  void add_if_key_is_free(const DesiredAnnotation& desired);
 
   const Review& review_;
   const kube::AdmissionRequest& request_;
   const kube::Object& service_;
   std::optional<std::vector<kube::ServicePort>> ports_;
   std::vector<const ServiceRule*> selecting_rules_;
-  std::vector<DesiredAnnotation> claims_;
-  std::vector<DesiredAnnotation> mandatory_claims_;
+  std::vector<DesiredAnnotation> effective_;
+  std::vector<DesiredAnnotation> mandatory_;
 };
 
 // Returns whether the request creates a Service of the type LoadBalancer, or changes a Service to
