@@ -16,92 +16,97 @@ namespace {
 constexpr const char* admin_api = "the admin API";
 constexpr std::uint64_t max_list_bytes = 64U << 20;
 
-std::string target_of(AdminKind kind, const std::string& name = {}) {
+std::string admin_url_path(AdminKind kind, const std::string& name = {}) {
   return std::string("/admin/api/v3/") + kind.path +
          (name.empty() ? "" : '/' + client::percent_encoded(name));
 }
 
-// A realm that stays keeps the fields that we do not know.
-Json merged_realms(const Json& stored, Json wanted) {
-  for (Json& realm : wanted)
-    for (Json old : stored) {
-      if (member(old, "tenant") != realm["tenant"] || member(old, "cluster") != realm["cluster"])
+// Returns the desired realms. If a realm is already stored, the fields that this program does not
+// know are preserved.
+Json merge_realms(const Json& stored, Json desired_realms) {
+  for (Json& realm : desired_realms)
+    for (Json stored_realm : stored) {
+      if (member(stored_realm, "tenant") != realm["tenant"] ||
+          member(stored_realm, "cluster") != realm["cluster"])
         continue;
-      if (old.contains("label_policies")) old["label_policies"] = Json::array();
-      old.update(realm);
-      realm = std::move(old);
+      if (stored_realm.contains("label_policies")) stored_realm["label_policies"] = Json::array();
+      stored_realm.update(realm);
+      realm = std::move(stored_realm);
       break;
     }
-  return wanted;
+  return desired_realms;
 }
 
 }  // namespace
 
-Result<client::Response, Problem> AdminApi::call(const Resource& subject,
-                                                 client::Request request) const {
+Result<client::Response, Problem> AdminApi::send_expecting_success(const Resource& subject,
+                                                                   client::Request request) const {
   if (!request.body.empty()) request.headers.push_back({"Content-Type", "application/json"});
-  auto answer = send_(std::move(request));
-  if (!answer) return tl::unexpected(unanswered(subject, admin_api, answer.error()));
-  if (answer->is_success()) return *std::move(answer);
-  Problem problem = refused(subject, admin_api, answer->status);
-  if (answer->status == 401 || answer->status == 403)
+  auto response = send_(std::move(request));
+  if (!response) return tl::unexpected(no_response_problem(subject, admin_api, response.error()));
+  if (response->is_success()) return *std::move(response);
+  Problem problem = http_status_problem(subject, admin_api, response->status);
+  if (response->status == 401 || response->status == 403)
     problem.hint = "wrong admin token: --admin-token-file needs a token with the scope admin";
   return tl::unexpected(std::move(problem));
 }
 
 Result<AdminObjects, Problem> AdminApi::list(AdminKind kind) const {
   const Resource subject{"list of", kind.path};
-  const auto answer = call(subject, {.target = target_of(kind) + "?include-non-active=true",
-                                     .max_response_bytes = max_list_bytes});
-  if (!answer) return tl::unexpected(answer.error());
-  Json list = json_in(*answer);
+  const auto response =
+      send_expecting_success(subject, {.target = admin_url_path(kind) + "?include-non-active=true",
+                                       .max_response_bytes = max_list_bytes});
+  if (!response) return tl::unexpected(response.error());
+  Json list = parse_response_json(*response);
   if (!list.is_object() || !(list["items"].is_array() || list["items"].is_null()))
     return tl::unexpected(Problem{subject, "the answer is not a list of the admin API",
                                   "check --admin-url", Retry::briefly});
   AdminObjects objects;
   for (Json& item : list["items"])
-    if (std::string name = text_in(item, "name"); !name.empty())
+    if (std::string name = string_member(item, "name"); !name.empty())
       objects.emplace(std::move(name), std::move(item));
   return objects;
 }
 
-// The status for an absent object is unknown, and may be 500.
-Result<void, Problem> AdminApi::look_up(AdminKind kind, const std::string& name,
-                                        AdminObjects& objects) const {
+// The API does not document its status for a missing object, and it may be 500.
+Result<void, Problem> AdminApi::fetch_if_missing(AdminKind kind, const std::string& name,
+                                                 AdminObjects& objects) const {
   if (name.empty() || objects.contains(name)) return {};
   const Resource subject{kind.name, name};
-  const auto answer = send_({.target = target_of(kind, name)});
-  if (!answer) return tl::unexpected(unanswered(subject, admin_api, answer.error()));
-  if (answer->status > 500 || answer->status == 429)
-    return tl::unexpected(refused(subject, admin_api, answer->status));
-  if (Json object = json_in(*answer); answer->is_success() && text_in(object, "name") == name)
+  const auto response = send_({.target = admin_url_path(kind, name)});
+  if (!response) return tl::unexpected(no_response_problem(subject, admin_api, response.error()));
+  if (response->status > 500 || response->status == 429)
+    return tl::unexpected(http_status_problem(subject, admin_api, response->status));
+  if (Json object = parse_response_json(*response);
+      response->is_success() && string_member(object, "name") == name)
     objects.emplace(name, std::move(object));
   return {};
 }
 
 Result<Json, Problem> AdminApi::create(AdminKind kind, const Json& fields) const {
-  return call({kind.name, text_in(fields, "name")},
-              {.method = "POST", .target = target_of(kind), .body = body_of(fields)})
-      .map(json_in);
+  return send_expecting_success(
+             {kind.name, string_member(fields, "name")},
+             {.method = "POST", .target = admin_url_path(kind), .body = serialize_json(fields)})
+      .map(parse_response_json);
 }
 
 Result<void, Problem> AdminApi::update(AdminKind kind, const std::string& name,
                                        const Json& fields) const {
   const Resource subject{kind.name, name};
-  const auto stored = call(subject, {.target = target_of(kind, name)});
+  const auto stored = send_expecting_success(subject, {.target = admin_url_path(kind, name)});
   if (!stored) return tl::unexpected(stored.error());
-  Json object = json_in(*stored);
+  Json object = parse_response_json(*stored);
   const std::string etag(stored->header("ETag"));
-  if (text_in(object, "name") != name || etag.empty())
+  if (string_member(object, "name") != name || etag.empty())
     return tl::unexpected(Problem{subject, "the admin API did not return it with an ETag",
                                   "check that no proxy changes the answer", Retry::briefly});
   for (const auto& [field, value] : fields.items())
-    object[field] = field == "realms" ? merged_realms(member(object, "realms"), value) : value;
-  const auto answer = call(subject, {.method = "PUT",
-                                     .target = target_of(kind, name),
-                                     .headers = {{"If-Match", etag}},
-                                     .body = body_of(object)});
-  if (!answer) return tl::unexpected(answer.error());
+    object[field] = field == "realms" ? merge_realms(member(object, "realms"), value) : value;
+  const auto response = send_expecting_success(subject, {.method = "PUT",
+                                                         .target = admin_url_path(kind, name),
+                                                         .headers = {{"If-Match", etag}},
+                                                         .body = serialize_json(object)});
+  if (!response) return tl::unexpected(response.error());
   return {};
 }
 

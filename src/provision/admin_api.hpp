@@ -1,5 +1,5 @@
-// Version 3 of the admin API of Grafana Enterprise Traces. Most of its status codes are not
-// documented, so none of them decides whether a write has succeeded: the next reading does.
+// A client for version 3 of the admin API of Grafana Enterprise Traces. Most of the API's status
+// codes are undocumented, so a write counts as successful only once its result has been read back.
 #pragma once
 
 #include <string>
@@ -12,25 +12,27 @@
 
 namespace tempo_admission::provision {
 
-// Borrows its argument.
+// `send` must outlive this object.
 class AdminApi {
  public:
   explicit AdminApi(const Send& send) : send_(send) {}
 
   [[nodiscard]] Result<AdminObjects, Problem> list(AdminKind kind) const;
-  // Adds the object to `objects` if it exists: a list may leave out new and inactive ones.
-  [[nodiscard]] Result<void, Problem> look_up(AdminKind kind, const std::string& name,
-                                              AdminObjects& objects) const;
-  // Returns the answer, which for a token contains its value.
+  // Fetches one object by name and adds it to `objects`, unless it is already there or does not
+  // exist. This is needed because list() may omit new and inactive objects.
+  [[nodiscard]] Result<void, Problem> fetch_if_missing(AdminKind kind, const std::string& name,
+                                                       AdminObjects& objects) const;
+  // Returns the response body. For a token, it contains the token's secret value.
   [[nodiscard]] Result<Json, Problem> create(AdminKind kind, const Json& fields) const;
-  // Changes these fields under the object's ETag, and sends all others back as they are.
+  // Reads the object, overwrites these fields, and writes the whole object back. The ETag guards
+  // against concurrent changes.
   [[nodiscard]] Result<void, Problem> update(AdminKind kind, const std::string& name,
                                              const Json& fields) const;
 
  private:
-  // Any status but 2xx is a problem.
-  [[nodiscard]] Result<client::Response, Problem> call(const Resource& subject,
-                                                       client::Request request) const;
+  // Returns a Problem for any status other than 2xx.
+  [[nodiscard]] Result<client::Response, Problem> send_expecting_success(
+      const Resource& subject, client::Request request) const;
 
   const Send& send_;
 };

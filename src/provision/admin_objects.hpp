@@ -1,4 +1,4 @@
-// The objects of the admin API of Grafana Enterprise Traces. Knows nothing of HTTP.
+// The JSON objects of the admin API of Grafana Enterprise Traces.
 #pragma once
 
 #include <map>
@@ -18,7 +18,8 @@ inline constexpr AdminKind policy_kind{"access policy", "accesspolicies"};
 inline constexpr AdminKind token_kind{"token", "tokens"};
 inline constexpr AdminKind cluster_kind{"cluster", "clusters"};
 
-// By name, and whole, because an update must keep the fields that we do not know.
+// Maps names to objects. Each object is kept as complete JSON, because an update must preserve the
+// fields that this program does not know.
 using AdminObjects = std::map<std::string, Json>;
 
 // Returns null if `object` is not an object or has no such member.
@@ -28,8 +29,8 @@ using AdminObjects = std::map<std::string, Json>;
   return found == object.end() ? null : *found;
 }
 
-// Returns "" unless the member is a string.
-[[nodiscard]] inline std::string text_in(const Json& object, const char* name) {
+// Returns the member's string value, or "" if the member is missing or is not a string.
+[[nodiscard]] inline std::string string_member(const Json& object, const char* name) {
   const Json& value = member(object, name);
   return value.is_string() ? value.get<std::string>() : std::string();
 }

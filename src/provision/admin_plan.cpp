@@ -1,9 +1,13 @@
-// A token's value exists only in one answer, so its name is noted in the Secret before it is
-// created. A later run that finds a noted token without its value first marks it as abandoned in
-// the Secret. That write makes the store of a slower run fail, and only then is the token
-// deactivated: nobody can hold it.
-// A token's name says for which namespace it was issued. A Secret in a new namespace gets a further
-// token, because the old Secret cannot be read.
+// Plans the writes for the admin API back end.
+//
+// The API reveals a token's secret value only once, in the response to its creation. So the token's
+// name is recorded in the Secret as "pending" before the token is created. If a later run finds a
+// pending token whose value was never stored, it first marks the token as "abandoned" in the
+// Secret. That write makes a slower concurrent run fail to store the value. Only then is the token
+// deactivated, because no client can have it.
+//
+// A token's name encodes the namespace that it was issued for. If the Secret moves to a new
+// namespace, an additional token is issued, because the old Secret cannot be read.
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
@@ -34,37 +38,39 @@ using tempo::DeclaredObjects;
 constexpr std::size_t max_admin_name = 64;
 constexpr std::size_t owner_digits = 8;
 constexpr std::size_t suffix_digits = 12;
-// A suffix is this mark, a hash of the Secret's namespace, and random digits. Earlier releases
-// wrote only random digits.
-constexpr std::string_view place_mark = "00";
+// The suffix of a token's name consists of this marker, a hash of the Secret's namespace, and
+// random digits. Tokens from earlier releases have only random digits.
+constexpr std::string_view namespace_hash_marker = "00";
 
-std::string place_digits(const std::string& namespace_name) {
-  constexpr std::size_t digits = suffix_digits - place_mark.size() - (2 * token_random_bytes);
-  return std::string(place_mark) + crypto::sha256_hex(namespace_name).substr(0, digits);
+std::string namespace_digits(const std::string& namespace_name) {
+  constexpr std::size_t digits =
+      suffix_digits - namespace_hash_marker.size() - (2 * token_random_bytes);
+  return std::string(namespace_hash_marker) + crypto::sha256_hex(namespace_name).substr(0, digits);
 }
 
-// The part of a token's name that says for which declaration it was issued.
-std::string owner_mark(const std::string& owner) {
+// Returns the part of a token's name that identifies the declaration that it was issued for.
+std::string owner_marker(const std::string& owner) {
   return owner.empty() ? "_" : '_' + crypto::sha256_hex(owner).substr(0, owner_digits) + '_';
 }
 
-// "Never" may read back as no field, as null or as a zero time.
+// Returns nullopt if the token never expires. The API may represent that as a missing field, as
+// null or as a zero time.
 std::optional<std::chrono::sys_seconds> expiry_of(const Json& token) {
-  const auto time = parse_rfc3339(text_in(token, "expiration"));
+  const auto time = parse_rfc3339(string_member(token, "expiration"));
   return time > std::chrono::sys_seconds() ? time : std::nullopt;
 }
 
 bool is_inactive(const Json& object) {
-  return text_in(object, "status") == "inactive";
+  return string_member(object, "status") == "inactive";
 }
 
 auto comparable_realms(const Json& policy) {
   std::set<std::tuple<std::string, std::string, std::set<std::string>>> realms;
   for (const Json& realm : member(policy, "realms")) {
     std::set<std::string> selectors;
-    for (const Json& each : member(realm, "label_policies"))
-      selectors.insert(text_in(each, "selector"));
-    realms.emplace(text_in(realm, "tenant"), text_in(realm, "cluster"), selectors);
+    for (const Json& label_policy : member(realm, "label_policies"))
+      selectors.insert(string_member(label_policy, "selector"));
+    realms.emplace(string_member(realm, "tenant"), string_member(realm, "cluster"), selectors);
   }
   return realms;
 }
@@ -74,43 +80,44 @@ std::set<Json> scopes_of(const Json& policy) {
   return {scopes.begin(), scopes.end()};
 }
 
-// The server may sort lists, leave out empty fields and write a time in another zone.
-bool agree_on(const std::string& field, const Json& wanted, const Json& found) {
-  const Json& ours = member(wanted, field.c_str());
-  const Json& theirs = member(found, field.c_str());
-  if (field == "expiration") return expiry_of(wanted) == expiry_of(found);
-  if (field == "realms") return comparable_realms(wanted) == comparable_realms(found);
-  if (field == "scopes") return scopes_of(wanted) == scopes_of(found);
-  if (field == "status" && theirs.is_null()) return ours == "active";
-  return ours == theirs;
+// Compares one field by meaning, because the server may sort lists, omit empty fields and return a
+// time in another zone.
+bool is_field_equal(const std::string& field, const Json& desired, const Json& actual) {
+  const Json& desired_value = member(desired, field.c_str());
+  const Json& actual_value = member(actual, field.c_str());
+  if (field == "expiration") return expiry_of(desired) == expiry_of(actual);
+  if (field == "realms") return comparable_realms(desired) == comparable_realms(actual);
+  if (field == "scopes") return scopes_of(desired) == scopes_of(actual);
+  if (field == "status" && actual_value.is_null()) return desired_value == "active";
+  return desired_value == actual_value;
 }
 
-// True if nobody can do more after the field of `found` is set as in `wanted`.
-bool adds_no_access(const std::string& field, const Json& wanted, const Json& found) {
+// Returns whether changing the field from `actual` to `desired` gives nobody additional access.
+bool adds_no_access(const std::string& field, const Json& desired, const Json& actual) {
   constexpr auto never = std::chrono::sys_seconds::max();
   if (field == "expiration")
-    return expiry_of(wanted).value_or(never) <= expiry_of(found).value_or(never);
+    return expiry_of(desired).value_or(never) <= expiry_of(actual).value_or(never);
   if (field == "realms")
-    return std::ranges::includes(comparable_realms(found), comparable_realms(wanted));
-  if (field == "scopes") return std::ranges::includes(scopes_of(found), scopes_of(wanted));
-  return field == "display_name" || (field == "status" && is_inactive(wanted));
+    return std::ranges::includes(comparable_realms(actual), comparable_realms(desired));
+  if (field == "scopes") return std::ranges::includes(scopes_of(actual), scopes_of(desired));
+  return field == "display_name" || (field == "status" && is_inactive(desired));
 }
 
-// True if both name tenants, and none of `found` is among those of `wanted`.
-bool has_only_other_tenants(const DeclaredObjects::AccessPolicy& wanted, const Json& found) {
-  const Json& realms = member(found, "realms");
-  const auto is_kept = [&](const Json& realm) {
-    const std::string tenant = text_in(realm, "tenant");
-    return std::ranges::any_of(wanted.realms, [&](const DeclaredObjects::Realm& one) {
-      return one.tenant == tenant || one.tenant == "*" || tenant == "*";
+// Returns whether both access policies list tenants, but have none in common.
+bool has_disjoint_tenants(const DeclaredObjects::AccessPolicy& desired, const Json& actual) {
+  const Json& realms = member(actual, "realms");
+  const auto is_still_declared = [&](const Json& realm) {
+    const std::string tenant = string_member(realm, "tenant");
+    return std::ranges::any_of(desired.realms, [&](const DeclaredObjects::Realm& desired_realm) {
+      return desired_realm.tenant == tenant || desired_realm.tenant == "*" || tenant == "*";
     });
   };
-  return !wanted.realms.empty() && !realms.empty() &&
-         std::none_of(realms.begin(), realms.end(), is_kept);
+  return !desired.realms.empty() && !realms.empty() &&
+         std::none_of(realms.begin(), realms.end(), is_still_declared);
 }
 
-// A field that is not declared is not ours.
-Json without_empty(Json fields) {
+// Removes the empty strings. A field that the user has not declared must be left unchanged.
+Json without_empty_fields(Json fields) {
   for (auto field = fields.begin(); field != fields.end();)
     field = *field == "" ? fields.erase(field) : std::next(field);
   return fields;
@@ -118,15 +125,15 @@ Json without_empty(Json fields) {
 
 template <class Declared>
 Json common_fields(const Declared& object) {
-  return without_empty({{"display_name", object.display_name},
-                        {"status", object.is_active ? "active" : "inactive"}});
+  return without_empty_fields({{"display_name", object.display_name},
+                               {"status", object.is_active ? "active" : "inactive"}});
 }
 
-// A token's status is missing here, because no update may make a token active.
+// Omits the status, because an update must never reactivate a token.
 Json token_fields(const DeclaredObjects::Token& token) {
-  return without_empty({{"display_name", token.display_name},
-                        {"access_policy", token.access_policy},
-                        {"expiration", token.expiration}});
+  return without_empty_fields({{"display_name", token.display_name},
+                               {"access_policy", token.access_policy},
+                               {"expiration", token.expiration}});
 }
 
 class AdminPlanner {
@@ -136,90 +143,96 @@ class AdminPlanner {
       : declared_(declared), state_(state), now_(now) {}
 
   Changes plan(const Grants& grants) && {
-    for (const auto& grant : grants) note_in_use(grant.first);
-    for (const auto& grant : grants) end_tokens_of_other_tenants(grant.first);
+    for (const auto& grant : grants) record_owned_objects(grant.first);
+    for (const auto& grant : grants) deactivate_tokens_of_other_tenants(grant.first);
     for (const auto& [name, tenant] : declared_.tenants) plan_tenant(name, tenant);
     for (const auto& [name, policy] : declared_.access_policies) plan_policy(name, policy);
     for (const auto& [name, grant] : grants) plan_token(name, grant);
     report_undeclared(tenant_kind, state_.tenants, declared_.tenants);
     report_undeclared(policy_kind, state_.access_policies, declared_.access_policies);
-    report_undeclared(token_kind, state_.tokens, accounted_tokens_);
+    report_undeclared(token_kind, state_.tokens, handled_tokens_);
     plan_.has_undeclared_own_token =
-        std::ranges::any_of(plan_.undeclared, [&](const Resource& found) {
-          return found.kind == token_kind.name &&
-                 found.name.find(owner_mark(state_.owner)) != std::string::npos;
+        std::ranges::any_of(plan_.undeclared, [&](const Resource& resource) {
+          return resource.kind == token_kind.name &&
+                 resource.name.find(owner_marker(state_.owner)) != std::string::npos;
         });
     return std::move(plan_);
   }
 
  private:
-  // The policy may forbid a declaration for naming what belongs to others. What our own tokens use
-  // is ours.
-  void note_in_use(const std::string& name) {
-    const std::string ours = token_prefix(name, state_.owner);
-    for (auto each = state_.tokens.lower_bound(ours);
-         each != state_.tokens.end() && is_issued_with(ours, each->first); ++each) {
-      in_use_.insert(Resource{token_kind.name, each->first}.text());
-      const auto policy = state_.access_policies.find(text_in(each->second, "access_policy"));
+  // Records the tokens that were issued for this declared token, with their access policies and
+  // tenants. The policy may forbid a declaration because it refers to other users' objects, but
+  // these objects are known to belong to this declaration.
+  void record_owned_objects(const std::string& name) {
+    const std::string own_prefix = token_prefix(name, state_.owner);
+    for (auto token = state_.tokens.lower_bound(own_prefix);
+         token != state_.tokens.end() && is_issued_name_with_prefix(own_prefix, token->first);
+         ++token) {
+      owned_objects_.insert(Resource{token_kind.name, token->first}.text());
+      const auto policy =
+          state_.access_policies.find(string_member(token->second, "access_policy"));
       if (policy == state_.access_policies.end()) continue;
-      in_use_.insert(Resource{policy_kind.name, policy->first}.text());
+      owned_objects_.insert(Resource{policy_kind.name, policy->first}.text());
       for (const Json& realm : member(policy->second, "realms"))
-        in_use_.insert(Resource{tenant_kind.name, text_in(realm, "tenant")}.text());
+        owned_objects_.insert(Resource{tenant_kind.name, string_member(realm, "tenant")}.text());
     }
   }
 
-  // A value opens only tenants that it was made for. Its access policy shows which those are, so
-  // that policy changes only after the token has ended.
-  void end_tokens_of_other_tenants(const std::string& name) {
-    const auto& meant =
-        declared_or_default(declared_.access_policies, declared_.tokens.at(name).access_policy);
-    for (const std::string& each : own_tokens_of(name)) {
-      const std::string policy = text_in(state_.tokens.at(each), "access_policy");
+  // Deactivates an issued token if none of its tenants is still declared for it, so that its value
+  // never unlocks unrelated tenants. The stored access policy is the only record of the original
+  // tenants, so the update of that policy waits for the deactivation.
+  void deactivate_tokens_of_other_tenants(const std::string& name) {
+    const auto& declared_policy = find_declared_or_default(declared_.access_policies,
+                                                           declared_.tokens.at(name).access_policy);
+    for (const std::string& issued_name : find_own_active_tokens(name)) {
+      const std::string policy = string_member(state_.tokens.at(issued_name), "access_policy");
       const auto found = state_.access_policies.find(policy);
-      if (found == state_.access_policies.end() || !has_only_other_tenants(meant, found->second))
+      if (found == state_.access_policies.end() ||
+          !has_disjoint_tenants(declared_policy, found->second))
         continue;
-      deactivate(each, "it was made for other tenants");
-      ended_.insert(each);
-      ending_[Resource{policy_kind.name, policy}.text()] =
-          ending_[Resource{token_kind.name, name}.text()] = Resource{token_kind.name, each}.text();
+      plan_deactivation(issued_name, "it was made for other tenants");
+      deactivated_tokens_.insert(issued_name);
+      blocking_tokens_[Resource{policy_kind.name, policy}.text()] =
+          blocking_tokens_[Resource{token_kind.name, name}.text()] =
+              Resource{token_kind.name, issued_name}.text();
     }
   }
 
-  // The token that must end before this subject changes; empty if there is none.
-  [[nodiscard]] std::string ending_before(const Resource& subject) const {
-    const auto found = ending_.find(subject.text());
-    return found == ending_.end() ? "" : found->second;
+  // Returns the token that must be deactivated before `subject` changes, or "" if there is none.
+  [[nodiscard]] std::string find_blocking_token(const Resource& subject) const {
+    const auto found = blocking_tokens_.find(subject.text());
+    return found == blocking_tokens_.end() ? "" : found->second;
   }
 
   void plan_tenant(const std::string& name, const DeclaredObjects::Tenant& tenant) {
     Json fields = common_fields(tenant);
     if (!tenant.cluster.empty()) fields["cluster"] = tenant.cluster;
     if (state_.tenants.contains(name))
-      return update(tenant_kind, name, fields, state_.tenants.at(name));
+      return plan_update(tenant_kind, name, fields, state_.tenants.at(name));
     fields["cluster"] = cluster_of(name);
     if (cluster_of(name).empty()) return report_no_cluster({tenant_kind.name, name});
-    create(tenant_kind, name, std::move(fields), {});
+    plan_creation(tenant_kind, name, std::move(fields), {});
   }
 
   void plan_policy(const std::string& name, const DeclaredObjects::AccessPolicy& policy) {
     const auto found = state_.access_policies.find(name);
     const bool exists = found != state_.access_policies.end();
     if (!policy.is_active) {
-      if (exists) update(policy_kind, name, common_fields(policy), found->second);
+      if (exists) plan_update(policy_kind, name, common_fields(policy), found->second);
       return;
     }
     Json fields = common_fields(policy);
     fields["scopes"] = policy.scopes;
-    std::string missing = ending_before({policy_kind.name, name});
+    std::string waits_for = find_blocking_token({policy_kind.name, name});
     for (const auto& realm : policy.realms) {
       fields["realms"].push_back(realm_fields(realm));
       if (fields["realms"].back()["cluster"] == "")
         return report_no_cluster({policy_kind.name, name});
       if (realm.tenant != "*" && !state_.tenants.contains(realm.tenant))
-        missing = "tenant " + realm.tenant;
+        waits_for = "tenant " + realm.tenant;
     }
-    if (exists) return update(policy_kind, name, fields, found->second, missing);
-    create(policy_kind, name, std::move(fields), missing);
+    if (exists) return plan_update(policy_kind, name, fields, found->second, waits_for);
+    plan_creation(policy_kind, name, std::move(fields), waits_for);
   }
 
   Json realm_fields(const DeclaredObjects::Realm& realm) const {
@@ -235,221 +248,245 @@ class AdminPlanner {
     if (declared != declared_.tenants.end() && !declared->second.cluster.empty())
       return declared->second.cluster;
     const auto found = state_.tenants.find(tenant);
-    return found == state_.tenants.end() ? state_.only_cluster : text_in(found->second, "cluster");
+    return found == state_.tenants.end() ? state_.only_cluster
+                                         : string_member(found->second, "cluster");
   }
 
   void plan_token(const std::string& name, const Grant& grant) {
-    std::set<std::string> valid = own_tokens_of(name);
-    std::erase_if(valid, [&](const std::string& each) { return ended_.contains(each); });
+    std::set<std::string> active_tokens = find_own_active_tokens(name);
+    std::erase_if(active_tokens, [&](const std::string& issued_name) {
+      return deactivated_tokens_.contains(issued_name);
+    });
     const auto& secret = state_.secrets.at(name);
-    if (!grant.ended.empty()) {
-      for (const std::string& each : valid) deactivate(each, grant.ended);
-      // The Secret may name a token that the list leaves out.
+    if (!grant.end_reason.empty()) {
+      for (const std::string& issued_name : active_tokens)
+        plan_deactivation(issued_name, grant.end_reason);
+      // If the Secret is unreadable, it may refer to an active token that the API's list omits.
       if (!secret && secret.error().retry != Retry::never)
-        plan_.problems.push_back(tolerable(secret.error()));
+        plan_.problems.push_back(as_tolerable(secret.error()));
       return;
     }
     if (!secret) {
-      accounted_tokens_.merge(valid);
-      return plan_.problems.push_back(tolerable(secret.error()));
+      handled_tokens_.merge(active_tokens);
+      return plan_.problems.push_back(as_tolerable(secret.error()));
     }
-    const bool abandons = valid.erase(secret->abandoned_token) > 0;
-    if (abandons) deactivate(secret->abandoned_token, "its value was never stored");
-    keep_moved(name, *secret, valid);
-    if (valid.contains(secret->stored_token)) return keep(name, grant, *secret);
-    accounted_tokens_.insert(valid.begin(), valid.end());
-    valid.erase(secret->pending_token);
-    if (!valid.empty()) return plan_.problems.push_back(value_unknown(name, *secret, valid));
-    if (report_namesake(name)) return;
-    // The Secret has room for one abandoned name, so the last one is deactivated first.
+    const bool has_abandoned_token = active_tokens.erase(secret->abandoned_token) > 0;
+    if (has_abandoned_token)
+      plan_deactivation(secret->abandoned_token, "its value was never stored");
+    keep_tokens_of_other_namespaces(name, *secret, active_tokens);
+    if (active_tokens.contains(secret->stored_token))
+      return plan_existing_token(name, grant, *secret);
+    handled_tokens_.insert(active_tokens.begin(), active_tokens.end());
+    active_tokens.erase(secret->pending_token);
+    if (!active_tokens.empty())
+      return plan_.problems.push_back(unknown_value_problem(name, *secret, active_tokens));
+    if (report_name_conflict(name)) return;
+    // The Secret can record only one abandoned token, so the previous one is deactivated first.
     if (grant.is_usable())
-      issue(name, grant, *secret,
-            abandons ? "token " + secret->abandoned_token : ending_before({token_kind.name, name}));
+      plan_new_token(name, grant, *secret,
+                     has_abandoned_token ? "token " + secret->abandoned_token
+                                         : find_blocking_token({token_kind.name, name}));
   }
 
-  // Removes from `valid` the tokens that were issued for other namespaces. They follow the
-  // declaration until the token is revoked, unless their names have no owner.
-  void keep_moved(const std::string& name, const Secret& secret, std::set<std::string>& valid) {
-    for (const std::string& each : std::set(valid)) {
-      const bool is_noted = each == secret.stored_token || each == secret.pending_token;
-      if (is_noted || each == name || is_issued_for(secret.namespace_name, each)) continue;
-      valid.erase(each);
-      if (is_issued_with(token_prefix(name, state_.owner), each)) update_token(name, each);
+  // Removes from `active_tokens` the tokens that were issued for other namespaces. They are kept in
+  // sync with the declaration until the token is revoked, unless their names lack an owner marker.
+  void keep_tokens_of_other_namespaces(const std::string& name, const Secret& secret,
+                                       std::set<std::string>& active_tokens) {
+    for (const std::string& issued_name : std::set(active_tokens)) {
+      const bool is_in_secret =
+          issued_name == secret.stored_token || issued_name == secret.pending_token;
+      if (is_in_secret || issued_name == name ||
+          is_issued_for_namespace(secret.namespace_name, issued_name))
+        continue;
+      active_tokens.erase(issued_name);
+      if (is_issued_name_with_prefix(token_prefix(name, state_.owner), issued_name))
+        plan_token_update(name, issued_name);
     }
   }
 
-  [[nodiscard]] bool is_issued_for(const std::string& namespace_name,
-                                   std::string_view token) const {
+  [[nodiscard]] bool is_issued_for_namespace(const std::string& namespace_name,
+                                             std::string_view token) const {
     const std::string_view suffix = token.substr(token.size() - suffix_digits);
-    return suffix.starts_with(place_mark) ? suffix.starts_with(place_digits(namespace_name))
-                                          : namespace_name == state_.own_namespace;
+    return suffix.starts_with(namespace_hash_marker)
+               ? suffix.starts_with(namespace_digits(namespace_name))
+               : namespace_name == state_.own_namespace;
   }
 
-  // The names that this program issues have a suffix. Those of Grafana's provisioner have none.
-  static Problem value_unknown(const std::string& name, const Secret& secret,
-                               const std::set<std::string>& valid) {
-    Problem problem = token_without_secret(name, secret);
-    if (valid.contains(name))
+  // Tokens that this program issues have a suffix. A token with exactly the declared name comes
+  // from another tool, such as Grafana's provisioner.
+  static Problem unknown_value_problem(const std::string& name, const Secret& secret,
+                                       const std::set<std::string>& active_tokens) {
+    Problem problem = missing_token_value_problem(name, secret);
+    if (active_tokens.contains(name))
       problem.hint =
           "another tool made it; declare a token of another name, move the clients to that one, "
           "and only then set this one to inactive";
     return problem;
   }
 
-  bool report_namesake(const std::string& name) {
-    if (!state_.tokens.contains(name) || !works(state_.tokens.at(name))) return false;
-    accounted_tokens_.insert(name);
-    plan_.problems.push_back(tolerable({{token_kind.name, name},
-                                        "it exists, but with another access policy",
-                                        "rename the declared token"}));
+  bool report_name_conflict(const std::string& name) {
+    if (!state_.tokens.contains(name) || !is_active_and_unexpired(state_.tokens.at(name)))
+      return false;
+    handled_tokens_.insert(name);
+    plan_.problems.push_back(as_tolerable({{token_kind.name, name},
+                                           "it exists, but with another access policy",
+                                           "rename the declared token"}));
     return true;
   }
 
-  // Returns the admin API's names of the working tokens that stand for the declared one. A name
-  // without an owner may be another declaration's, so our Secret or access policy must vouch for
-  // it.
-  std::set<std::string> own_tokens_of(const std::string& name) const {
+  // Returns the admin API's names of the active tokens that were issued for the declared token
+  // `name`. A name without an owner marker may belong to another declaration, so such a token
+  // counts only if our Secret refers to it or it has the declared access policy.
+  std::set<std::string> find_own_active_tokens(const std::string& name) const {
     const Secret secret = state_.secrets.at(name).value_or(Secret{});
-    const std::set noted = {secret.stored_token, secret.pending_token, secret.abandoned_token};
+    const std::set names_in_secret = {secret.stored_token, secret.pending_token,
+                                      secret.abandoned_token};
     const std::string& policy = declared_.tokens.at(name).access_policy;
-    const std::string ours = token_prefix(name, state_.owner);
-    const std::string anybodys = token_prefix(name, {});
-    const auto is_ours = [&](const std::string& found, const Json& token) {
-      if (is_issued_with(ours, found)) return true;
-      if (found != name && !is_issued_with(anybodys, found)) return false;
-      return noted.contains(found) ||
-             (!policy.empty() && text_in(token, "access_policy") == policy);
+    const std::string own_prefix = token_prefix(name, state_.owner);
+    const std::string ownerless_prefix = token_prefix(name, {});
+    const auto is_ours = [&](const std::string& issued_name, const Json& token) {
+      if (is_issued_name_with_prefix(own_prefix, issued_name)) return true;
+      if (issued_name != name && !is_issued_name_with_prefix(ownerless_prefix, issued_name))
+        return false;
+      return names_in_secret.contains(issued_name) ||
+             (!policy.empty() && string_member(token, "access_policy") == policy);
     };
-    std::set<std::string> own;
-    for (const std::string& prefix : {name, ours, anybodys})
-      for (auto each = state_.tokens.lower_bound(prefix);
-           each != state_.tokens.end() && each->first.starts_with(prefix); ++each)
-        if (is_ours(each->first, each->second) && works(each->second)) own.insert(each->first);
-    return own;
+    std::set<std::string> own_tokens;
+    for (const std::string& prefix : {name, own_prefix, ownerless_prefix})
+      for (auto token = state_.tokens.lower_bound(prefix);
+           token != state_.tokens.end() && token->first.starts_with(prefix); ++token)
+        if (is_ours(token->first, token->second) && is_active_and_unexpired(token->second))
+          own_tokens.insert(token->first);
+    return own_tokens;
   }
 
-  bool works(const Json& object) const {
+  bool is_active_and_unexpired(const Json& object) const {
     const auto expiry = expiry_of(object);
     return !is_inactive(object) && (!expiry || *expiry > now_);
   }
 
-  void update_token(const std::string& name, const std::string& issued) {
-    accounted_tokens_.insert(issued);
+  void plan_token_update(const std::string& name, const std::string& issued) {
+    handled_tokens_.insert(issued);
     const auto& token = declared_.tokens.at(name);
     Json fields = token_fields(token);
     fields.emplace("expiration", nullptr);
-    update(token_kind, issued, fields, state_.tokens.at(issued), unsettled_policy(token));
+    plan_update(token_kind, issued, fields, state_.tokens.at(issued), find_pending_policy(token));
   }
 
-  void keep(const std::string& name, const Grant& grant, Secret secret) {
-    update_token(name, secret.stored_token);
+  void plan_existing_token(const std::string& name, const Grant& grant, Secret secret) {
+    plan_token_update(name, secret.stored_token);
     const std::string user = joined(grant.tenants, "|");
     if (!grant.is_usable() || std::exchange(secret.username, user) == user) return;
     const Resource stored{token_kind.name, secret.stored_token};
-    plan_.steps.emplace_back(update_of(secret, "username")).waits_for =
-        unsettled_.contains(stored.text()) ? stored.text()
-                                           : unsettled_policy(declared_.tokens.at(name));
+    plan_.steps.emplace_back(secret_update_step(secret, "username")).waits_for =
+        pending_subjects_.contains(stored.text()) ? stored.text()
+                                                  : find_pending_policy(declared_.tokens.at(name));
   }
 
-  void issue(const std::string& name, const Grant& grant, Secret secret, std::string waits_for) {
+  void plan_new_token(const std::string& name, const Grant& grant, Secret secret,
+                      std::string waits_for) {
     const bool is_new = secret.password.empty() || !secret.pending_token.empty();
     if (!is_new && !state_.tokens.contains(secret.stored_token))
-      return plan_.problems.push_back(
-          tolerable({{token_kind.name, name},
-                     "the admin API does not show the token in " + secret.subject().text(),
-                     "check --admin-url; if the token is gone, delete the Secret to get a new one",
-                     Retry::until_deadline}));
+      return plan_.problems.push_back(as_tolerable(
+          {{token_kind.name, name},
+           "the admin API does not show the token in " + secret.subject().text(),
+           "check --admin-url; if the token is gone, delete the Secret to get a new one",
+           Retry::until_deadline}));
     if (state_.tokens.contains(secret.pending_token))
       secret.abandoned_token = std::exchange(secret.pending_token, {});
     secret.username = joined(grant.tenants, "|");
     const auto& token = declared_.tokens.at(name);
     Json fields = token_fields(token);
     fields.emplace("display_name", name);
-    if (waits_for.empty()) waits_for = unsettled_policy(token);
+    if (waits_for.empty()) waits_for = find_pending_policy(token);
     const std::string prefix =
-        token_prefix(name, state_.owner) + place_digits(secret.namespace_name);
+        token_prefix(name, state_.owner) + namespace_digits(secret.namespace_name);
     plan_.steps.push_back({{{"issue", {token_kind.name, name}, secret.subject().text()}},
                            IssueToken{secret, prefix, std::move(fields)},
                            std::move(waits_for)});
   }
 
-  // Until its access policy is as declared, a new token might be able to do more than it should.
-  std::string unsettled_policy(const DeclaredObjects::Token& token) const {
+  // Returns the token's access policy if it is not yet as declared, or else "". The token must wait
+  // for that policy, or it might get too much access.
+  std::string find_pending_policy(const DeclaredObjects::Token& token) const {
     const std::string policy = Resource{policy_kind.name, token.access_policy}.text();
-    return unsettled_.contains(policy) ? policy : "";
+    return pending_subjects_.contains(policy) ? policy : "";
   }
 
-  void deactivate(const std::string& token, const std::string& why) {
-    accounted_tokens_.insert(token);
-    add({"deactivate", {token_kind.name, token}, why},
-        UpdateObject{token_kind, token, {{"status", "inactive"}}}, {});
+  void plan_deactivation(const std::string& token, const std::string& reason) {
+    handled_tokens_.insert(token);
+    add_step({"deactivate", {token_kind.name, token}, reason},
+             UpdateObject{token_kind, token, {{"status", "inactive"}}}, {});
   }
 
-  void create(AdminKind kind, const std::string& name, Json fields, const std::string& waits_for) {
+  void plan_creation(AdminKind kind, const std::string& name, Json fields,
+                     const std::string& waits_for) {
     fields["name"] = name;
     fields.emplace("display_name", name);
-    add({"create", {kind.name, name}}, CreateObject{kind, std::move(fields)}, waits_for);
+    add_step({"create", {kind.name, name}}, CreateObject{kind, std::move(fields)}, waits_for);
   }
 
-  void update(AdminKind kind, const std::string& name, const Json& wanted, const Json& found,
-              const std::string& waits_for = {}) {
+  void plan_update(AdminKind kind, const std::string& name, const Json& desired, const Json& actual,
+                   const std::string& waits_for = {}) {
     Json fields;
     std::vector<std::string> names;
-    for (const auto& [field, value] : wanted.items()) {
-      if (agree_on(field, wanted, found)) continue;
+    for (const auto& [field, value] : desired.items()) {
+      if (is_field_equal(field, desired, actual)) continue;
       fields[field] = value;
       names.push_back(field);
     }
     if (names.empty()) return;
     const char* const verb = is_inactive(fields) ? "deactivate" : "update";
-    add({verb, {kind.name, name}, joined(names)}, UpdateObject{kind, name, std::move(fields)},
-        waits_for);
-    plan_.steps.back().grants_nothing = in_use_.contains(Resource{kind.name, name}.text()) &&
+    add_step({verb, {kind.name, name}, joined(names)}, UpdateObject{kind, name, std::move(fields)},
+             waits_for);
+    plan_.steps.back().grants_nothing = owned_objects_.contains(Resource{kind.name, name}.text()) &&
                                         std::ranges::all_of(names, [&](const auto& field) {
-                                          return adds_no_access(field, wanted, found);
+                                          return adds_no_access(field, desired, actual);
                                         });
   }
 
-  void add(const Action& action, Write write, const std::string& waits_for) {
-    unsettled_.insert(action.subject.text());
+  void add_step(const Action& action, Write write, const std::string& waits_for) {
+    pending_subjects_.insert(action.subject.text());
     plan_.steps.push_back({{action}, std::move(write), waits_for});
   }
 
   void report_no_cluster(const Resource& subject) {
-    unsettled_.insert(subject.text());
+    pending_subjects_.insert(subject.text());
     plan_.problems.push_back({subject,
                               "it names no cluster, and the admin API does not have exactly one",
                               "set cluster in the declaration"});
   }
 
-  // Names that start with two underscores are built in.
+  // Skips names that start with two underscores, because those objects are built into the API.
   template <class Names>
-  void report_undeclared(AdminKind kind, const AdminObjects& objects, const Names& known) {
+  void report_undeclared(AdminKind kind, const AdminObjects& objects, const Names& declared_names) {
     for (const auto& [name, object] : objects)
-      if (!known.contains(name) && !name.starts_with("__") && works(object))
-        plan_.undeclared.push_back({kind.name, shown_name(name)});
+      if (!declared_names.contains(name) && !name.starts_with("__") &&
+          is_active_and_unexpired(object))
+        plan_.undeclared.push_back({kind.name, sanitize_name(name)});
   }
 
   const DeclaredObjects& declared_;
   const AdminState& state_;
   std::chrono::sys_seconds now_;
-  std::set<std::string> unsettled_;  // the subjects that are not yet as declared
-  std::set<std::string> in_use_;     // our tokens, and their access policies and tenants
-  std::set<std::string> accounted_tokens_;
-  std::set<std::string> ended_;                // tokens that were made for other tenants
-  std::map<std::string, std::string> ending_;  // by subject, one of those that it waits for
+  std::set<std::string> pending_subjects_;  // The objects that are not yet as declared.
+  std::set<std::string> owned_objects_;     // Our tokens, with their access policies and tenants.
+  std::set<std::string> handled_tokens_;
+  std::set<std::string> deactivated_tokens_;  // Tokens that were issued for other tenants.
+  // Maps an object to a token that must be deactivated before the object changes.
+  std::map<std::string, std::string> blocking_tokens_;
   Changes plan_;
 };
 
 }  // namespace
 
-// A declared name has no underscore, so no name is issued with two prefixes.
+// A declared name cannot contain an underscore, so an issued name matches at most one prefix.
 std::string token_prefix(const std::string& declared_name, const std::string& owner) {
-  const std::string mark = owner_mark(owner);
-  return crypto::shortened(declared_name, max_admin_name - mark.size() - suffix_digits) + mark;
+  const std::string marker = owner_marker(owner);
+  return crypto::shortened(declared_name, max_admin_name - marker.size() - suffix_digits) + marker;
 }
 
-bool is_issued_with(const std::string& prefix, const std::string& name) {
+bool is_issued_name_with_prefix(const std::string& prefix, const std::string& name) {
   return name.starts_with(prefix) && name.size() == prefix.size() + suffix_digits &&
          name.find_first_not_of("0123456789abcdef", prefix.size()) == name.npos;
 }

@@ -38,21 +38,21 @@ constexpr std::array data_fields = {SecretField{"username", &Secret::username},
                                     SecretField{"next-password", &Secret::next_password},
                                     SecretField{".htpasswd", &Secret::password_file}};
 constexpr std::array annotation_fields = {
-    SecretField{"tempo-admission.io/issued-for", &Secret::issued_for},
+    SecretField{"tempo-admission.io/issued-for", &Secret::issued_for_version},
     SecretField{"tempo-admission.io/former-hashes", &Secret::former_hashes},
-    SecretField{"tempo-admission.io/revoked", &Secret::revoked},
+    SecretField{"tempo-admission.io/revoked", &Secret::revocation_log},
     SecretField{"tempo-admission.io/token", &Secret::stored_token},
     SecretField{"tempo-admission.io/pending-token", &Secret::pending_token},
     SecretField{"tempo-admission.io/abandoned-token", &Secret::abandoned_token}};
 
-std::string path_of(const std::string& namespace_name, const char* resource,
-                    const std::string& name) {
+std::string object_url_path(const std::string& namespace_name, const char* resource,
+                            const std::string& name) {
   return "/api/v1/namespaces/" + client::percent_encoded(namespace_name) + '/' + resource + '/' +
          client::percent_encoded(name);
 }
 
-Problem cluster_refusal(const Resource& subject, unsigned status, const char* verbs) {
-  Problem problem = refused(subject, api_server, status);
+Problem api_server_status_problem(const Resource& subject, unsigned status, const char* verbs) {
+  Problem problem = http_status_problem(subject, api_server, status);
   if (status == 401) problem.hint = "log in again, or check the token of the service account";
   if (status == 403)
     problem.hint =
@@ -62,23 +62,26 @@ Problem cluster_refusal(const Resource& subject, unsigned status, const char* ve
   return problem;
 }
 
-// Returns a problem for an answer without a version, which would otherwise read as "absent".
-Result<Secret, Problem> with_identity(Secret secret, const Json& object) {
-  secret.uid = text_in(member(object, "metadata"), "uid");
-  secret.version = text_in(member(object, "metadata"), "resourceVersion");
+// Returns a problem if the response has no resourceVersion, because the Secret would otherwise
+// appear not to exist.
+Result<Secret, Problem> with_uid_and_version(Secret secret, const Json& object) {
+  secret.uid = string_member(member(object, "metadata"), "uid");
+  secret.version = string_member(member(object, "metadata"), "resourceVersion");
   if (secret.exists()) return secret;
   return tl::unexpected(Problem{secret.subject(), "the answer is not a Secret",
                                 std::string("check the URL of ") + api_server});
 }
 
-// Server-side apply has no precondition "must not exist". The API server ignores the version when
-// it creates an object, and no stored object has the version 1.
-Json manifest_of(const Secret& secret, const Json& labels) {
+// Server-side apply has no precondition "must not exist", so a new Secret is sent with the
+// resourceVersion 1. The API server ignores the version when it creates an object, and no existing
+// object has that version.
+Json build_secret_manifest(const Secret& secret, const Json& labels) {
   Json metadata = {{"name", secret.name},
                    {"labels", labels},
                    {"resourceVersion", secret.exists() ? secret.version : "1"}};
   if (secret.exists()) metadata["uid"] = secret.uid;
-  // Empty annotations are written too, because apply does not remove what a copy brought along.
+  // Empty annotations are written too, because apply would not remove annotations that came with a
+  // copied Secret.
   for (const auto& [key, value] : annotation_fields) metadata["annotations"][key] = secret.*value;
   Json manifest = {{"apiVersion", "v1"}, {"kind", "Secret"}, {"metadata", std::move(metadata)}};
   auto files = secret.narrowing_files;
@@ -92,14 +95,15 @@ Json manifest_of(const Secret& secret, const Json& labels) {
   return manifest;
 }
 
-// Apply does not remove a key that another manager has too, as after a restore from a backup. Such
-// a file would go on granting a tenant, so this merge patch removes it.
-Json removal_of_stale_files(const Secret& wanted, const Json& stored) {
+// Returns a merge patch that removes outdated narrowing files, or null if none is needed.
+// Server-side apply does not remove a key that another field manager also owns, as happens after a
+// restore from a backup. Such a file would keep granting access to a tenant.
+Json build_stale_file_removal_patch(const Secret& desired, const Json& stored) {
   Json patch;
   for (const auto& [key, value] : member(stored, "data").items())
-    if (is_narrowing_file(key) && !wanted.narrowing_files.contains(key))
+    if (is_narrowing_file(key) && !desired.narrowing_files.contains(key))
       patch["data"][key] = nullptr;
-  if (patch.is_null() || wanted.password_file.empty()) return nullptr;
+  if (patch.is_null() || desired.password_file.empty()) return nullptr;
   patch["metadata"]["resourceVersion"] = member(member(stored, "metadata"), "resourceVersion");
   return patch;
 }
@@ -121,53 +125,55 @@ Resource Cluster::config_map_subject() const {
 
 Result<StoredConfigMap, Problem> Cluster::read_config_map() const {
   const Resource subject = config_map_subject();
-  const auto answer =
-      send_({.target = path_of(settings_.namespace_name, "configmaps", settings_.config_map)});
-  if (!answer) return tl::unexpected(unanswered(subject, api_server, answer.error()));
-  if (answer->status == 404)
+  const auto response = send_(
+      {.target = object_url_path(settings_.namespace_name, "configmaps", settings_.config_map)});
+  if (!response) return tl::unexpected(no_response_problem(subject, api_server, response.error()));
+  if (response->status == 404)
     return tl::unexpected(
         Problem{subject, "it does not exist", "check --namespace and --config-map"});
-  if (!answer->is_success()) return tl::unexpected(cluster_refusal(subject, answer->status, "get"));
-  return config_map_in(json_in(*answer));
+  if (!response->is_success())
+    return tl::unexpected(api_server_status_problem(subject, response->status, "get"));
+  return parse_config_map(parse_response_json(*response));
 }
 
-Result<StoredConfigMap, Problem> Cluster::as_if_stored(const Proposal& proposal) const {
+Result<StoredConfigMap, Problem> Cluster::config_map_from_proposal(const Proposal& proposal) const {
   const Json metadata = {{"name", settings_.config_map},
                          {"namespace", settings_.namespace_name},
                          {"resourceVersion", "0"},
                          {"labels", proposal.labels},
                          {"annotations", proposal.annotations}};
-  return config_map_in({{"kind", "ConfigMap"}, {"metadata", metadata}, {"data", proposal.data}});
+  return parse_config_map({{"kind", "ConfigMap"}, {"metadata", metadata}, {"data", proposal.data}});
 }
 
-Result<StoredConfigMap, Problem> Cluster::config_map_in(Json object) const {
-  std::string version = text_in(member(object, "metadata"), "resourceVersion");
+Result<StoredConfigMap, Problem> Cluster::parse_config_map(Json object) const {
+  std::string version = string_member(member(object, "metadata"), "resourceVersion");
   if (version.empty())
     return tl::unexpected(Problem{config_map_subject(), "the answer is not a ConfigMap",
                                   std::string("check the URL of ") + api_server});
   Json& annotations = object["metadata"]["annotations"];
   if (!annotations.is_object()) annotations = Json::object();
   annotations[std::string(tempo::backend_annotation)] = member(labels_, backend_label);
-  return StoredConfigMap{std::move(version), body_of(object),
-                         valueless_keys_in(text_in(annotations, valueless_annotation)),
-                         text_in(annotations, limits_annotation)};
+  return StoredConfigMap{std::move(version), serialize_json(object),
+                         parse_valueless_keys(string_member(annotations, valueless_annotation)),
+                         string_member(annotations, limits_annotation)};
 }
 
-std::optional<Problem> Cluster::check_limits(const std::string& limits) const {
+std::optional<Problem> Cluster::check_limits_are_stored(const std::string& limits) const {
   if (limits.empty()) return std::nullopt;
   const std::string name = limits.substr(0, limits.find('@'));
   const Resource subject{"ConfigMap", settings_.namespace_name + '/' + name};
-  const auto answer = send_({.target = path_of(settings_.namespace_name, "configmaps", name)});
-  if (!answer) return unanswered(subject, api_server, answer.error());
-  if (answer->is_success()) {
-    const Json object = json_in(*answer);
+  const auto response =
+      send_({.target = object_url_path(settings_.namespace_name, "configmaps", name)});
+  if (!response) return no_response_problem(subject, api_server, response.error());
+  if (response->is_success()) {
+    const Json object = parse_response_json(*response);
     const auto stored =
-        text_in(member(member(object, "metadata"), "annotations"), limits_annotation);
+        string_member(member(member(object, "metadata"), "annotations"), limits_annotation);
     if (stored.empty() || stored == limits) return std::nullopt;
-  } else if (answer->status != 404) {
-    return cluster_refusal(subject, answer->status, "get");
+  } else if (response->status != 404) {
+    return api_server_status_problem(subject, response->status, "get");
   }
-  // Helm may be between its two writes.
+  // Helm may have written the declaration but not yet the limits, so retry briefly.
   return Problem{subject,
                  "it lacks the limits of the declaration, so an upgrade was only partly stored",
                  "correct what was refused, and upgrade again; until then only status: inactive "
@@ -175,13 +181,15 @@ std::optional<Problem> Cluster::check_limits(const std::string& limits) const {
                  Retry::briefly};
 }
 
-Result<Secret, Problem> Cluster::read(Secret secret) const {
+Result<Secret, Problem> Cluster::read_secret(Secret secret) const {
   const Resource subject = secret.subject();
-  const auto answer = send_({.target = path_of(secret.namespace_name, "secrets", secret.name)});
-  if (!answer) return tl::unexpected(unanswered(subject, api_server, answer.error()));
-  if (answer->status == 404) return secret;
-  if (!answer->is_success()) return tl::unexpected(cluster_refusal(subject, answer->status, "get"));
-  const Json object = json_in(*answer);
+  const auto response =
+      send_({.target = object_url_path(secret.namespace_name, "secrets", secret.name)});
+  if (!response) return tl::unexpected(no_response_problem(subject, api_server, response.error()));
+  if (response->status == 404) return secret;
+  if (!response->is_success())
+    return tl::unexpected(api_server_status_problem(subject, response->status, "get"));
+  const Json object = parse_response_json(*response);
   const Json& metadata = member(object, "metadata");
   for (const auto& [key, value] : labels_.items())
     if (member(member(metadata, "labels"), key.c_str()) != value)
@@ -191,40 +199,42 @@ Result<Secret, Problem> Cluster::read(Secret secret) const {
           "choose another name, because declarations cannot share a Secret; set the label only to "
           "take the Secret over from a declaration that is gone"});
   for (const auto& [key, value] : annotation_fields)
-    secret.*value = text_in(member(metadata, "annotations"), key);
+    secret.*value = string_member(member(metadata, "annotations"), key);
   for (const auto& [key, value] : data_fields)
-    secret.*value = decode_base64(text_in(member(object, "data"), key)).value_or("");
+    secret.*value = decode_base64(string_member(member(object, "data"), key)).value_or("");
   for (const auto& [key, value] : member(object, "data").items())
     if (is_narrowing_file(key) && !secret.password_file.empty())
       secret.narrowing_files[key] =
-          decode_base64(text_in(member(object, "data"), key.c_str())).value_or("");
-  return with_identity(std::move(secret), object);
+          decode_base64(string_member(member(object, "data"), key.c_str())).value_or("");
+  return with_uid_and_version(std::move(secret), object);
 }
 
-Result<Secret, Problem> Cluster::write(Secret secret) const {
-  auto stored = patch(secret, "&force=true", "apply-patch+yaml", manifest_of(secret, labels_));
+Result<Secret, Problem> Cluster::write_secret(Secret secret) const {
+  auto stored = patch_secret(secret, "&force=true", "apply-patch+yaml",
+                             build_secret_manifest(secret, labels_));
   if (stored)
-    if (const Json removal = removal_of_stale_files(secret, *stored); !removal.is_null())
-      stored = patch(secret, "", "merge-patch+json", removal);
+    if (const Json removal = build_stale_file_removal_patch(secret, *stored); !removal.is_null())
+      stored = patch_secret(secret, "", "merge-patch+json", removal);
   if (!stored) return tl::unexpected(stored.error());
-  return with_identity(std::move(secret), *stored);
+  return with_uid_and_version(std::move(secret), *stored);
 }
 
-Result<Json, Problem> Cluster::patch(const Secret& secret, const char* options,
-                                     const std::string& type, const Json& body) const {
+Result<Json, Problem> Cluster::patch_secret(const Secret& secret, const char* options,
+                                            const std::string& type, const Json& body) const {
   const Resource subject = secret.subject();
-  const auto answer = send_({.method = "PATCH",
-                             .target = path_of(secret.namespace_name, "secrets", secret.name) +
-                                       "?fieldManager=tempo-admission" + options,
-                             .headers = {{"Content-Type", "application/" + type}},
-                             .body = body_of(body)});
-  if (!answer) return tl::unexpected(unanswered(subject, api_server, answer.error()));
-  if (answer->status == 404)
+  const auto response =
+      send_({.method = "PATCH",
+             .target = object_url_path(secret.namespace_name, "secrets", secret.name) +
+                       "?fieldManager=tempo-admission" + options,
+             .headers = {{"Content-Type", "application/" + type}},
+             .body = serialize_json(body)});
+  if (!response) return tl::unexpected(no_response_problem(subject, api_server, response.error()));
+  if (response->status == 404)
     return tl::unexpected(Problem{subject, "its namespace does not exist",
                                   "create the namespace, or change secretNamespace"});
-  if (!answer->is_success())
-    return tl::unexpected(cluster_refusal(subject, answer->status, "create and patch"));
-  return json_in(*answer);
+  if (!response->is_success())
+    return tl::unexpected(api_server_status_problem(subject, response->status, "create and patch"));
+  return parse_response_json(*response);
 }
 
 }  // namespace tempo_admission::provision

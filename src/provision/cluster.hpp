@@ -1,5 +1,6 @@
-// The declaration's ConfigMap and our Secrets in a Kubernetes API server. Reads and writes only by
-// name, so that a role can list what it allows.
+// Reads the declaration's ConfigMap, and reads and writes the provisioned Secrets, through the
+// Kubernetes API. Objects are accessed only by name, so that an RBAC role can list the names that
+// it allows.
 #pragma once
 
 #include <optional>
@@ -16,34 +17,41 @@ namespace tempo_admission::provision {
 
 struct StoredConfigMap {
   std::string version;
-  std::string json;  // annotated with the backend of this run, for which it is judged
-  ValuelessKeys valueless;
-  std::string limits;  // "NAME@DIGEST" of the limits that were rendered with it; may be empty
+  // The object as JSON, with an added annotation that tells the checks which back end this run
+  // uses.
+  std::string json;
+  ValuelessKeys valueless_keys;
+  // "NAME@DIGEST" of the ConfigMap with tenant limits that the chart rendered together with this
+  // one. It may be empty.
+  std::string limits;
 };
 
-// Borrows its arguments.
+// The constructor's arguments must outlive this object.
 class Cluster {
  public:
   Cluster(const Send& send, const Settings& settings);
 
   [[nodiscard]] Resource config_map_subject() const;
   [[nodiscard]] Result<StoredConfigMap, Problem> read_config_map() const;
-  [[nodiscard]] Result<StoredConfigMap, Problem> as_if_stored(const Proposal& proposal) const;
+  [[nodiscard]] Result<StoredConfigMap, Problem> config_map_from_proposal(
+      const Proposal& proposal) const;
 
-  // Returns a problem unless those limits are stored. Limits without a digest are from an earlier
-  // chart or from somebody's hand, and count as stored.
-  [[nodiscard]] std::optional<Problem> check_limits(const std::string& limits) const;
+  // Returns a problem unless the cluster has the limits that `limits` ("NAME@DIGEST") refers to. A
+  // ConfigMap without a digest comes from an earlier chart or was written manually, and is
+  // accepted.
+  [[nodiscard]] std::optional<Problem> check_limits_are_stored(const std::string& limits) const;
 
-  // An absent Secret is no problem. One without our labels is, so it can never be written.
-  [[nodiscard]] Result<Secret, Problem> read(Secret secret) const;
-  // Applies the Secret unless it has changed since it was read, and returns it with its new
-  // version.
-  [[nodiscard]] Result<Secret, Problem> write(Secret secret) const;
+  // Fills in `secret` from the cluster. A missing Secret is not an error. A Secret without our
+  // labels is an error, which ensures that it is never overwritten.
+  [[nodiscard]] Result<Secret, Problem> read_secret(Secret secret) const;
+  // Applies the Secret and returns it with its new version. Fails if the Secret has changed since
+  // it was read.
+  [[nodiscard]] Result<Secret, Problem> write_secret(Secret secret) const;
 
  private:
-  [[nodiscard]] Result<StoredConfigMap, Problem> config_map_in(Json object) const;
-  [[nodiscard]] Result<Json, Problem> patch(const Secret& secret, const char* options,
-                                            const std::string& type, const Json& body) const;
+  [[nodiscard]] Result<StoredConfigMap, Problem> parse_config_map(Json object) const;
+  [[nodiscard]] Result<Json, Problem> patch_secret(const Secret& secret, const char* options,
+                                                   const std::string& type, const Json& body) const;
 
   const Send& send_;
   const Settings& settings_;

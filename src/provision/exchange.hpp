@@ -1,5 +1,5 @@
-// What both servers have in common: a request that has no answer, or no good one, is a problem. Of
-// an answer, a problem repeats only the status.
+// Helpers for requests to both the Kubernetes API and the admin API. A failed request becomes a
+// Problem, which includes the HTTP status but never the response body.
 #pragma once
 
 #include <string>
@@ -11,9 +11,9 @@
 
 namespace tempo_admission::provision {
 
-// `server` begins a sentence: "the admin API".
-[[nodiscard]] inline Problem unanswered(const Resource& subject, const std::string& server,
-                                        const client::Failure& failure) {
+// `server` is the name to use in the message, such as "the admin API".
+[[nodiscard]] inline Problem no_response_problem(const Resource& subject, const std::string& server,
+                                                 const client::Failure& failure) {
   if (failure.cause == client::Failure::Cause::permanent)
     return {subject, failure.message, "check the URL and the CA of " + server};
   return {subject, server + " is not ready: " + failure.message,
@@ -21,8 +21,8 @@ namespace tempo_admission::provision {
           Retry::until_deadline};
 }
 
-[[nodiscard]] inline Problem refused(const Resource& subject, const std::string& server,
-                                     unsigned status) {
+[[nodiscard]] inline Problem http_status_problem(const Resource& subject, const std::string& server,
+                                                 unsigned status) {
   const std::string message = server + " answered " + client::status_text(status);
   if (status == 409 || status == 412)
     return {subject, message, "another client changed it, or created one with this name; run again",
@@ -33,13 +33,14 @@ namespace tempo_admission::provision {
   return {subject, message, "read the reason in its log", Retry::briefly};
 }
 
-// Returns null for a body that is not JSON, or that is too deep to be copied by recursion.
-[[nodiscard]] inline Json json_in(const client::Response& answer) {
-  if (!kube::JsonReader().read({answer.body})) return nullptr;
-  return Json::parse(answer.body, nullptr, false);
+// Returns null if the body is not JSON, or is nested so deeply that copying it could overflow the
+// stack.
+[[nodiscard]] inline Json parse_response_json(const client::Response& response) {
+  if (!kube::JsonReader().read({response.body})) return nullptr;
+  return Json::parse(response.body, nullptr, false);
 }
 
-[[nodiscard]] inline std::string body_of(const Json& object) {
+[[nodiscard]] inline std::string serialize_json(const Json& object) {
   return object.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

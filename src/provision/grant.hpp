@@ -1,4 +1,5 @@
-// What each declared token may do, after its references are followed. Pure.
+// A Grant is the effective access of one declared token, with its access policy and tenants
+// resolved.
 #pragma once
 
 #include <chrono>
@@ -16,35 +17,37 @@ namespace tempo_admission::provision {
 struct Grant {
   std::string secret_namespace;
   std::string secret_name;
-  std::set<std::string> tenants;  // the active ones, and none if the access policy is inactive
+  std::set<std::string> tenants;  // Only active tenants. Empty if the access policy is inactive.
   std::set<std::string> scopes;
-  std::string ended;  // "inactive" or "expired"; empty if the token itself is neither
+  std::string end_reason;  // Why the token has ended: "inactive" or "expired". Otherwise empty.
   int generation = 1;
-  std::string old_value_until;     // RFC 3339; empty without a rotation
-  bool has_overlap_ended = false;  // that time has passed
-  // As written, even if the rotation is held back; 0 if the declaration's meaning is unclear.
+  std::string old_value_until;     // An RFC 3339 time. Empty if there is no rotation.
+  bool has_overlap_ended = false;  // Whether old_value_until has passed.
+  // The generation in the declaration, even if the policy blocks the rotation. It is 0 if the
+  // declaration cannot be interpreted.
   int declared_generation = 0;
 
-  [[nodiscard]] bool is_usable() const { return ended.empty() && !tenants.empty(); }
+  [[nodiscard]] bool is_usable() const { return end_reason.empty() && !tenants.empty(); }
 };
 
-using Grants = std::map<std::string, Grant>;  // by the token's name
+using Grants = std::map<std::string, Grant>;  // Keyed by the token's name.
 
 template <class Object>
-[[nodiscard]] const Object& declared_or_default(const std::map<std::string, Object>& objects,
-                                                const std::string& name) {
+[[nodiscard]] const Object& find_declared_or_default(const std::map<std::string, Object>& objects,
+                                                     const std::string& name) {
   static const Object active_and_empty{};
   const auto found = objects.find(name);
   return found == objects.end() ? active_and_empty : found->second;
 }
 
-// The chart's roles name the same Secrets: templates/_secrets.tpl must agree with this function.
-[[nodiscard]] Grants grants_of(const tempo::DeclaredObjects& declared,
-                               const std::string& own_namespace, std::chrono::sys_seconds now);
+// Resolves each declared token. The Secrets' names and namespaces must match those that the chart's
+// templates/_secrets.tpl puts into its RBAC roles.
+[[nodiscard]] Grants resolve_grants(const tempo::DeclaredObjects& declared,
+                                    const std::string& own_namespace, std::chrono::sys_seconds now);
 
-// Leaves out the tokens that are revoked anyway. The expiration nearest to `now` comes first.
-[[nodiscard]] std::vector<ExpiringToken> tokens_with(tempo::Expiry expiry,
-                                                     const tempo::DeclaredObjects& declared,
-                                                     std::chrono::sys_seconds now);
+// Returns the tokens in this state of expiry, except those that are revoked anyway. The expiration
+// nearest to `now` comes first.
+[[nodiscard]] std::vector<ExpiringToken> find_tokens_by_expiry(
+    tempo::Expiry expiry, const tempo::DeclaredObjects& declared, std::chrono::sys_seconds now);
 
 }  // namespace tempo_admission::provision

@@ -15,73 +15,77 @@
 namespace tempo_admission::provision {
 namespace {
 
-// A token's newest value comes last, and its last user name is the current one.
-Grants grants_in(const Logins& logins) {
-  Grants held;
+// Later logins overwrite earlier ones, so each token ends up with its newest value. The last user
+// name of a login is the current one.
+Grants current_grants_from_logins(const Logins& logins) {
+  Grants grants;
   for (const auto& [value, login] : logins) {
-    held[value.token] = grant_from_user_name(login.users.back());
-    held[value.token].generation = value.generation;
+    grants[value.token] = grant_from_user_name(login.users.back());
+    grants[value.token].generation = value.generation;
   }
-  return held;
+  return grants;
 }
 
-void drop_inactive_tenants(Grant& held, const tempo::DeclaredObjects& written) {
-  std::erase_if(held.tenants, [&](const std::string& tenant) {
-    return !declared_or_default(written.tenants, tenant).is_active;
+void drop_inactive_tenants(Grant& current, const tempo::DeclaredObjects& raw_objects) {
+  std::erase_if(current.tenants, [&](const std::string& tenant) {
+    return !find_declared_or_default(raw_objects.tenants, tenant).is_active;
   });
 }
 
-// A rotation promises nothing, but its time still ends the old values.
-Grant limited_to(Grant held, Grant grant) {
-  grant.tenants = std::move(held.tenants);
-  grant.scopes = std::move(held.scopes);
+// Returns `grant` with the tenants and scopes of `current`. A declared rotation is ignored, unless
+// its oldValueUntil has passed: that still ends the old values.
+Grant limit_to_current_access(Grant current, Grant grant) {
+  grant.tenants = std::move(current.tenants);
+  grant.scopes = std::move(current.scopes);
   if (grant.has_overlap_ended) return grant;
   grant.old_value_until.clear();
-  grant.generation = held.generation;
+  grant.generation = current.generation;
   return grant;
 }
 
-void keep_common(std::set<std::string>& some, const std::set<std::string>& others) {
-  std::erase_if(some, [&](const std::string& each) { return !others.contains(each); });
+void intersect_in_place(std::set<std::string>& target, const std::set<std::string>& others) {
+  std::erase_if(target, [&](const std::string& element) { return !others.contains(element); });
 }
 
 }  // namespace
 
-Grants held_unless_ended(const Logins& logins, const tempo::DeclaredObjects& written,
-                         Grants grants) {
-  for (auto& [token, held] : grants_in(logins)) {
-    drop_inactive_tenants(held, written);
-    const std::string& policy = declared_or_default(written.tokens, token).access_policy;
-    if (!declared_or_default(written.access_policies, policy).is_active) held.tenants.clear();
-    grants[token] = limited_to(std::move(held), grants[token]);
+Grants current_grants_minus_revoked(const Logins& logins, const tempo::DeclaredObjects& raw_objects,
+                                    Grants grants) {
+  for (auto& [token, current] : current_grants_from_logins(logins)) {
+    drop_inactive_tenants(current, raw_objects);
+    const std::string& policy = find_declared_or_default(raw_objects.tokens, token).access_policy;
+    if (!find_declared_or_default(raw_objects.access_policies, policy).is_active)
+      current.tenants.clear();
+    grants[token] = limit_to_current_access(std::move(current), grants[token]);
     grants[token].declared_generation = 0;
   }
   return grants;
 }
 
-Grants held_and_granted(const Logins& logins, const Grants& grants) {
+Grants intersect_with_current_grants(const Logins& logins, const Grants& grants) {
   Grants common = grants;
-  for (auto& [token, held] : grants_in(logins)) {
+  for (auto& [token, current] : current_grants_from_logins(logins)) {
     const auto granted = grants.find(token);
     if (granted == grants.end()) continue;
-    keep_common(held.tenants, granted->second.tenants);
-    keep_common(held.scopes, granted->second.scopes);
-    if (held.scopes.empty()) held.tenants.clear();
-    common[token] = limited_to(std::move(held), granted->second);
+    intersect_in_place(current.tenants, granted->second.tenants);
+    intersect_in_place(current.scopes, granted->second.scopes);
+    if (current.scopes.empty()) current.tenants.clear();
+    common[token] = limit_to_current_access(std::move(current), granted->second);
   }
   return common;
 }
 
-std::vector<Problem> keep_dropped(const Logins& logins, const tempo::DeclaredObjects& declared,
-                                  const ValuelessKeys& keys, Grants& grants) {
+std::vector<Problem> keep_dropped_tokens(const Logins& logins,
+                                         const tempo::DeclaredObjects& declared,
+                                         const ValuelessKeys& keys, Grants& grants) {
   std::vector<Problem> problems;
-  for (auto& [token, held] : grants_in(logins)) {
+  for (auto& [token, current] : current_grants_from_logins(logins)) {
     if (grants.contains(token)) continue;
-    const auto problem = dropped_by(keys, token, held, declared);
-    drop_inactive_tenants(held, declared);
-    if (!problem || !held.is_usable()) continue;
+    const auto problem = check_dropped_token(keys, token, current, declared);
+    drop_inactive_tenants(current, declared);
+    if (!problem || !current.is_usable()) continue;
     problems.push_back(*problem);
-    grants[token] = std::move(held);
+    grants[token] = std::move(current);
   }
   return problems;
 }

@@ -1,5 +1,5 @@
-// Grants for tokens whose declaration cannot be followed. The password file then says what each may
-// do, and the declaration can only subtract from that. Pure.
+// Computes grants when the declaration cannot be applied. Each token then keeps the access that the
+// password file currently gives it, and the declaration can only reduce that access.
 #pragma once
 
 #include <vector>
@@ -12,18 +12,20 @@
 
 namespace tempo_admission::provision {
 
-// For a declaration whose meaning is unclear: only what it calls inactive, or what has expired,
-// loses access.
-[[nodiscard]] Grants held_unless_ended(const Logins& logins, const tempo::DeclaredObjects& written,
-                                       Grants grants);
+// Returns the grants to use if the declaration cannot be interpreted. A token loses access only if
+// it has expired, or if the declaration marks the token, its access policy or a tenant as inactive.
+[[nodiscard]] Grants current_grants_minus_revoked(const Logins& logins,
+                                                  const tempo::DeclaredObjects& raw_objects,
+                                                  Grants grants);
 
-// For a declaration that the policy forbids: each token keeps what it both has and is granted.
-[[nodiscard]] Grants held_and_granted(const Logins& logins, const Grants& grants);
+// Returns the grants to use if the policy forbids the declaration. Each token keeps the tenants and
+// scopes that are both in the password file and in its declared grant.
+[[nodiscard]] Grants intersect_with_current_grants(const Logins& logins, const Grants& grants);
 
-// Adds a grant for each token that a key without a value may have dropped, and returns a problem
-// for each. An inactive tenant is lost all the same.
-[[nodiscard]] std::vector<Problem> keep_dropped(const Logins& logins,
-                                                const tempo::DeclaredObjects& declared,
-                                                const ValuelessKeys& keys, Grants& grants);
+// A Helm key without a value may have dropped tokens by mistake. Adds the current grant of each
+// such token to `grants`, without its inactive tenants, and returns a problem for each.
+[[nodiscard]] std::vector<Problem> keep_dropped_tokens(const Logins& logins,
+                                                       const tempo::DeclaredObjects& declared,
+                                                       const ValuelessKeys& keys, Grants& grants);
 
 }  // namespace tempo_admission::provision

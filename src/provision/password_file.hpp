@@ -1,5 +1,10 @@
-// The files of the gateway's Secret. A user name is TENANTS.SCOPE.TOKEN. The maps in the chart's
-// gateway-values.yaml read the same user names and file names. Pure.
+// Reads and writes the files in the gateway's password Secret. A user name has the form
+// TENANTS.SCOPE.TOKEN. The nginx maps in the chart's gateway-values.yaml depend on these user names
+// and file names.
+//
+// A user name that includes a tenant or scope which its token has lost is moved from .htpasswd to
+// narrowed.htpasswd. The gateway accepts it only if a file TOKEN.SCOPE.TENANT shows that the token
+// still has the requested access. These are the "narrowing files".
 #pragma once
 
 #include <map>
@@ -12,51 +17,58 @@
 
 namespace tempo_admission::provision {
 
-// nginx reads only the first line of a user name, so each value of a token has its own names. After
-// a rotation they end in TOKEN-vGENERATION-, which is not a valid name of any token, and after a
-// move in TOKEN-vGENERATION-mMOVE-.
+// Identifies one of the passwords of a token. nginx reads only the first line for a user name, so
+// each password needs different user names. After a rotation they end in TOKEN-vGENERATION-, which
+// is not a valid token name, and after a move to another namespace in TOKEN-vGENERATION-mMOVE-.
 struct TokenValue {
   std::string token;
   int generation = 1;
-  int move = 0;  // counts the values that this generation got for other namespaces
+  int move = 0;  // How often this generation was reissued for another namespace.
   auto operator<=>(const TokenValue&) const = default;
 };
 
-// A value has several user names after its grant has changed.
+// The password file's data for one TokenValue. It has several user names if the token's tenants or
+// scopes have changed.
 struct Login {
   std::string hash;
-  std::vector<std::string> users;  // the oldest first
-  std::string until = {};          // RFC 3339: what the rotation that replaced it has promised
-  std::string place = {};  // its Secret's namespace; empty if that is the file's, or was not noted
-  // The oldValueUntil of the rotation that made it, if that time had not passed yet.
-  std::string planned = {};
-  // The declared generation while that is lower than its own, as after a rollback.
-  std::string declared = {};
+  std::vector<std::string> users;  // Oldest first.
+  // The RFC 3339 time at which this value ends, if a rotation has replaced it.
+  std::string valid_until = {};
+  // The namespace of the token's Secret. Empty if it is the password file's namespace, or was not
+  // recorded.
+  std::string secret_namespace = {};
+  // The oldValueUntil of the rotation that created this value, if that time was still in the
+  // future.
+  std::string planned_overlap_end = {};
+  // The declared generation, if it is lower than this value's generation, as after a rollback.
+  std::string rolled_back_generation = {};
   bool operator==(const Login&) const = default;
 };
 using Logins = std::map<TokenValue, Login>;
 
 struct Passwords {
   Logins logins;
-  // For a token without a login: the version of the file for which its password may be issued.
+  // Maps each token that has no login yet to the file version for which its password may be issued.
   std::map<std::string, std::string> pending;
 };
 
 [[nodiscard]] Passwords read_passwords(const Secret& file);
-// Each login needs a grant. A user name that exceeds its grant is kept out of .htpasswd.
+// Returns the Secret with its files rewritten from `passwords`. Every login must have a grant. A
+// user name that exceeds its grant is left out of .htpasswd.
 [[nodiscard]] Secret render_password_files(Secret file, const Passwords& passwords,
                                            const Grants& grants);
 
-// True for narrowed.htpasswd and for TOKEN.SCOPE.TENANT.
+// Returns whether the key is narrowed.htpasswd or has the form TOKEN.SCOPE.TENANT.
 [[nodiscard]] bool is_narrowing_file(std::string_view key);
 
 // Returns, for example, "team-a|team-b.read.grafana".
-[[nodiscard]] std::string user_name(const TokenValue& value, const Grant& grant);
+[[nodiscard]] std::string format_user_name(const TokenValue& value, const Grant& grant);
 
-// Returns the tenants and scopes that a user name stands for; none if it is not one of ours.
+// Returns the tenants and scopes that a user name encodes. Both are empty if the name does not have
+// the form TENANTS.SCOPE.TOKEN.
 [[nodiscard]] Grant grant_from_user_name(std::string_view user);
 
-// True if the gateway lets `user` do nothing that the grant does not allow.
+// Returns whether the grant allows all tenants and scopes that the user name encodes.
 [[nodiscard]] bool is_within_grant(std::string_view user, const Grant& grant);
 
 }  // namespace tempo_admission::provision

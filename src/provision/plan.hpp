@@ -1,4 +1,5 @@
-// The planners: from what is declared and what was read, to the writes that are safe next. Pure.
+// The planners compare the declaration with the current state, and return the writes that are safe
+// to make next. They do no I/O.
 #pragma once
 
 #include <chrono>
@@ -24,10 +25,11 @@ struct IssuePassword {
   Secret secret;
   std::string Secret::* field = &Secret::password;
 };
-// Notes a new pending name in the Secret unless it has one, creates that token, and stores it.
+// Records a new pending token name in the Secret unless it has one, creates that token in the admin
+// API, and stores its value in the Secret.
 struct IssueToken {
   Secret secret;
-  std::string prefix;  // of the new name, which ends in `token_random_bytes` random bytes in hex
+  std::string prefix;  // The new name is this prefix plus `token_random_bytes` random bytes in hex.
   Json fields;
 };
 struct CreateObject {
@@ -37,23 +39,25 @@ struct CreateObject {
 struct UpdateObject {
   AdminKind kind;
   std::string name;
-  Json fields;  // only those that change
+  Json fields;  // Only the fields that change.
 };
 using Write = std::variant<WriteSecret, IssuePassword, IssueToken, CreateObject, UpdateObject>;
 
-// Steps that do not wait are independent: any of them may fail or never happen.
+// One write of a plan. Steps without `waits_for` are independent: any of them may fail or be
+// skipped.
 struct Step {
-  std::vector<Action> actions;  // at least one
+  std::vector<Action> actions;  // Never empty.
   Write write;
-  std::string waits_for = {};   // a subject that must first read back as declared
-  bool grants_nothing = false;  // so it is taken even if the policy forbids the declaration
+  std::string waits_for = {};   // An object that must first read back as declared.
+  bool grants_nothing = false;  // If set, the step runs even if the policy forbids the declaration.
   bool replaces_lost_password = false;
 
-  // True if somebody may have too much access until it is done.
-  [[nodiscard]] bool may_restrict() const {
-    const auto* const put = std::get_if<WriteSecret>(&write);
-    return put != nullptr ? !put->secret.password_file.empty()
-                          : std::holds_alternative<UpdateObject>(write);
+  // Returns whether the step may reduce access, so that somebody could have too much until it is
+  // done.
+  [[nodiscard]] bool may_reduce_access() const {
+    const auto* const secret_write = std::get_if<WriteSecret>(&write);
+    return secret_write != nullptr ? !secret_write->secret.password_file.empty()
+                                   : std::holds_alternative<UpdateObject>(write);
   }
 };
 
@@ -64,29 +68,32 @@ struct Changes {
   bool has_undeclared_own_token = false;
 };
 
-// A server may return anything as a name, and only what looks like one is repeated.
-[[nodiscard]] inline std::string shown_name(const std::string& name) {
+// Returns the name if it is well-formed, or else a placeholder. A server may return arbitrary text
+// as a name, which must not reach the output.
+[[nodiscard]] inline std::string sanitize_name(const std::string& name) {
   constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyz0123456789-_";
   const bool is_name =
       !name.empty() && name.size() <= 64 && name.find_first_not_of(allowed) == name.npos;
   return is_name ? name : "(invalid name)";
 }
 
-[[nodiscard]] inline Problem tolerable(Problem problem) {
+[[nodiscard]] inline Problem as_tolerable(Problem problem) {
   problem.is_tolerable = true;
   return problem;
 }
 
-// For a Secret that holds a working value already.
-[[nodiscard]] inline Step update_of(const Secret& secret, const char* detail) {
+// Returns a step that updates a Secret which already holds a working password.
+[[nodiscard]] inline Step secret_update_step(const Secret& secret, const char* detail) {
   return {.actions = {{"update", secret.subject(), detail}},
           .write = WriteSecret{secret},
           .grants_nothing = true};
 }
 
-// Somebody may hold such a token, so it is never replaced.
-[[nodiscard]] inline Problem token_without_secret(const std::string& token, const Secret& secret) {
-  return tolerable(
+// Returns the problem that a token exists but its Secret lacks the value. A client may still use
+// such a token, so it is never replaced automatically.
+[[nodiscard]] inline Problem missing_token_value_problem(const std::string& token,
+                                                         const Secret& secret) {
+  return as_tolerable(
       {{"token", token},
        "it exists, but " + secret.subject().text() + " does not hold it",
        "restore the Secret, copy it from the token's former namespace, or set secretNamespace to "
@@ -95,26 +102,28 @@ struct Changes {
        Retry::briefly});
 }
 
-// `secrets` has entries for usable grants only, and must have been read before `file`. Without
-// any, the plan takes away all that it should, and issues nothing.
+// `secrets` must have entries only for usable grants, and must have been read before `file`. If it
+// is empty, the plan makes all revocations but issues nothing.
 [[nodiscard]] Changes plan_gateway(const Grants& grants, const TokenSecrets& secrets,
                                    const Secret& file, std::chrono::sys_seconds now);
 
 struct AdminState {
-  std::string owner;  // the declaration's namespace and name
+  std::string owner;  // The namespace and name of the declaration's ConfigMap.
   std::string own_namespace;
   AdminObjects tenants;
   AdminObjects access_policies;
   AdminObjects tokens;
-  std::string only_cluster;  // empty if there are several, or if none is needed
-  TokenSecrets secrets;      // of every grant; read after the list of tokens
+  // The API's cluster if there is exactly one and a default is needed, or else "".
+  std::string only_cluster;
+  TokenSecrets secrets;  // The Secret of every grant. It must be read after the list of tokens.
 };
 
-// The admin API's name of a declared token is this prefix and twelve hex digits. Tokens of the
-// first release have the prefix for an empty `owner`, which does not say whose they are.
+// In the admin API, the name of a declared token is this prefix plus twelve hex digits. Tokens from
+// the first release have the prefix for an empty `owner`, which does not identify their
+// declaration.
 [[nodiscard]] std::string token_prefix(const std::string& declared_name, const std::string& owner);
 inline constexpr std::size_t token_random_bytes = 3;
-[[nodiscard]] bool is_issued_with(const std::string& prefix, const std::string& name);
+[[nodiscard]] bool is_issued_name_with_prefix(const std::string& prefix, const std::string& name);
 
 [[nodiscard]] Changes plan_admin_api(const tempo::DeclaredObjects& declared, const Grants& grants,
                                      const AdminState& state, std::chrono::sys_seconds now);

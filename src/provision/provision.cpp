@@ -34,25 +34,27 @@ constexpr std::chrono::milliseconds longest_pause{5000};
 constexpr int brief_attempts = 4;
 constexpr std::size_t max_named_actions = 10;
 
-// Only a run that plans can have a proposal.
+// A run either applies its plan, or only plans. Only the latter can have a Proposal, which may be
+// null.
 struct Applying {};
 using Purpose = std::variant<Applying, const Proposal*>;
 
-Problem why_blocked(const Step& step) {
+Problem blocked_step_problem(const Step& step) {
   const Resource& subject = step.actions.front().subject;
   if (step.waits_for.empty())
     return {subject, "the deadline has passed", "run again, with a longer --timeout"};
   return {subject, "it waits for " + step.waits_for, "fix that first, and run again"};
 }
 
-Changes with_problem(const Result<Changes, Problem>& read, const Problem& last) {
-  Changes plan = read ? *read : Changes{.problems = {read.error()}};
-  plan.problems.push_back(last);
+Changes with_problem(const Result<Changes, Problem>& changes, const Problem& problem) {
+  Changes plan = changes ? *changes : Changes{.problems = {changes.error()}};
+  plan.problems.push_back(problem);
   return plan;
 }
 
-// There is one loop for all that needs another try: a server that is not ready, a conflict, a step
-// that waits for another, and reading back. So one object's failure never holds up the others.
+// One provisioning run. A single loop handles everything that needs another try: a server that is
+// not ready, a conflict, a step that waits for another, and reading back a write. So one object's
+// failure never holds up the others.
 class Run {
  public:
   Run(const Settings& settings, const policy::Policy& policy, const Dependencies& dependencies,
@@ -64,18 +66,19 @@ class Run {
         cluster_(dependencies.kubernetes, settings),
         admin_(dependencies.admin_api) {}
 
-  Outcome finish() && {
+  Outcome run_to_completion() && {
     auto pause = first_pause;
-    while (round() && dependencies_.pause(pause)) pause = std::min(2 * pause, longest_pause);
-    // The causes come last, where a reader of the log looks first.
+    while (run_round() && dependencies_.pause(pause)) pause = std::min(2 * pause, longest_pause);
+    // Blocked steps come first, so that their causes appear last, where readers of the log look.
     outcome_.problems.insert(outcome_.problems.begin(), blocked_.begin(), blocked_.end());
-    // The deadline may end a round that only tried again. What the round before found still holds.
-    if (unread_) unread_->is_tolerable = !outcome_.problems.empty();
-    if (unread_) outcome_.problems.push_back(*unread_);
-    outcome_.could_read = !unread_;
+    // The deadline may cut off a round that was only a retry. The previous round's problems then
+    // still decide the result.
+    if (read_problem_) read_problem_->is_tolerable = !outcome_.problems.empty();
+    if (read_problem_) outcome_.problems.push_back(*read_problem_);
+    outcome_.could_read = !read_problem_;
     const auto now = dependencies_.now();
-    outcome_.expiring = tokens_with(tempo::Expiry::soon, declared_, now);
-    outcome_.expired = tokens_with(tempo::Expiry::passed, declared_, now);
+    outcome_.expiring = find_tokens_by_expiry(tempo::Expiry::soon, declared_, now);
+    outcome_.expired = find_tokens_by_expiry(tempo::Expiry::passed, declared_, now);
     return std::move(outcome_);
   }
 
@@ -85,49 +88,51 @@ class Run {
     std::optional<Problem> given_up;
   };
 
-  bool applies() const { return std::holds_alternative<Applying>(purpose_); }
+  bool is_applying() const { return std::holds_alternative<Applying>(purpose_); }
 
   const Proposal* proposal() const {
-    return applies() ? nullptr : std::get<const Proposal*>(purpose_);
+    return is_applying() ? nullptr : std::get<const Proposal*>(purpose_);
   }
 
   Result<StoredConfigMap, Problem> read_config_map() const {
-    return proposal() != nullptr ? cluster_.as_if_stored(*proposal()) : cluster_.read_config_map();
+    return proposal() != nullptr ? cluster_.config_map_from_proposal(*proposal())
+                                 : cluster_.read_config_map();
   }
 
-  // Returns true if another round may get further.
-  bool round() {
+  // Returns true if another round may make progress.
+  bool run_round() {
     auto plan = read_plan();
-    unread_ = plan ? std::nullopt : std::optional(plan.error());
+    read_problem_ = plan ? std::nullopt : std::optional(plan.error());
     if (!plan) {
-      const bool goes_on = may_retry(plan.error().message, plan.error());
-      if (goes_on) dependencies_.on_read_retry(plan.error());
-      return goes_on;
+      const bool should_continue = may_retry(plan.error().message, plan.error());
+      if (should_continue) dependencies_.on_read_retry(plan.error());
+      return should_continue;
     }
     outcome_.undeclared = std::move(plan->undeclared);
     outcome_.has_undeclared_own_token = plan->has_undeclared_own_token;
     outcome_.actions.clear();
     outcome_.problems.clear();
     blocked_.clear();
-    bool goes_on = false;
+    bool should_continue = false;
     for (const Step& step : plan->steps) {
       outcome_.actions.insert(outcome_.actions.end(), step.actions.begin(), step.actions.end());
-      if (applies()) goes_on = take(step) || goes_on;
+      if (is_applying()) should_continue = try_step(step) || should_continue;
     }
     for (const Problem& problem : plan->problems) {
-      goes_on = may_retry(problem.subject.text() + problem.message, problem) || goes_on;
+      should_continue =
+          may_retry(problem.subject.text() + problem.message, problem) || should_continue;
       outcome_.problems.push_back(problem);
     }
-    return goes_on && applies();
+    return should_continue && is_applying();
   }
 
-  // The ConfigMap is read again at the end. Otherwise a run with an old declaration could see what
-  // a newer run has made, and revoke it.
+  // Reads the ConfigMap again after planning. Otherwise a run with an outdated declaration could
+  // see the tokens that a newer run has issued, and revoke them.
   Result<Changes, Problem> read_plan() {
     const auto before = read_config_map();
     if (!before) return tl::unexpected(before.error());
-    if (before->version != version_) check(*before);
-    auto plan = survey();
+    if (before->version != version_) load_declaration(*before);
+    auto plan = plan_permitted_changes();
     if (!plan || plan->steps.empty()) return plan;
     const auto after = read_config_map();
     if (!after) return tl::unexpected(after.error());
@@ -136,28 +141,32 @@ class Run {
                                   "run again", Retry::until_deadline});
   }
 
-  Result<Changes, Problem> survey() const {
-    const Surveyor surveyor{settings_, cluster_, admin_, dependencies_.now(), valueless_};
+  Result<Changes, Problem> plan_permitted_changes() const {
+    const Surveyor surveyor{settings_, cluster_, admin_, dependencies_.now(), valueless_keys_};
     const Problem refusal{cluster_.config_map_subject(), refusal_,
                           "until this is fixed, tokens are revoked but not issued"};
     if (!refusal_.empty() && !is_only_forbidden_)
-      return with_problem(surveyor.revocations(declared_), refusal);
-    if (const auto unstored = cluster_.check_limits(limits_))
-      return hold_back_rest(surveyor.revocations(declared_), *unstored, surveyor);
+      return with_problem(surveyor.plan_revocations(declared_), refusal);
+    if (const auto limits_problem = cluster_.check_limits_are_stored(required_limits_))
+      return hold_back_other_changes(surveyor.plan_revocations(declared_), *limits_problem,
+                                     surveyor);
     if (is_only_forbidden_)
-      return hold_back_rest(surveyor.restrictions(declared_), refusal, surveyor);
-    if (settings_.backend == Backend::gateway && applies())
-      if (auto plan = surveyor.password_file(declared_); !plan || !plan->steps.empty()) return plan;
-    return surveyor.everything(declared_);
+      return hold_back_other_changes(surveyor.plan_restrictions(declared_), refusal, surveyor);
+    if (settings_.backend == Backend::gateway && is_applying())
+      if (auto plan = surveyor.plan_password_file(declared_); !plan || !plan->steps.empty())
+        return plan;
+    return surveyor.plan_everything(declared_);
   }
 
-  // Once `allowed` has no steps left, this says what else the declaration asks for. A change that
-  // only takes access away succeeds, because its rollback would undo it.
-  Changes hold_back_rest(const Result<Changes, Problem>& allowed, Problem why,
-                         const Surveyor& surveyor) const {
-    if (!allowed || !allowed->steps.empty()) return with_problem(allowed, why);
-    auto plan = surveyor.everything(declared_);
-    if (!plan) return with_problem(plan, why);
+  // Used when the declaration cannot be applied in full. The steps in `allowed` run first. Once
+  // they are done, this returns the other steps that grant no access, and lists the rest in
+  // `problem` as held back. If nothing is held back, the problem is tolerable, because a failed run
+  // would make Helm roll the revocations back.
+  Changes hold_back_other_changes(const Result<Changes, Problem>& allowed, Problem problem,
+                                  const Surveyor& surveyor) const {
+    if (!allowed || !allowed->steps.empty()) return with_problem(allowed, problem);
+    auto plan = surveyor.plan_everything(declared_);
+    if (!plan) return with_problem(plan, problem);
     std::vector<std::string> held_back;
     for (Step& step : std::exchange(plan->steps, {})) {
       if (step.grants_nothing && step.waits_for.empty()) {
@@ -168,12 +177,12 @@ class Run {
         held_back.push_back(action.verb + ' ' + action.subject.text());
     }
     if (!held_back.empty())
-      why.message += "; held back: " + first_few(held_back, max_named_actions);
-    why.is_tolerable = held_back.empty() || settings_.is_rollback;
-    return with_problem(plan, why);
+      problem.message += "; held back: " + first_few(held_back, max_named_actions);
+    problem.is_tolerable = held_back.empty() || settings_.is_rollback;
+    return with_problem(plan, problem);
   }
 
-  void check(const StoredConfigMap& config_map) {
+  void load_declaration(const StoredConfigMap& config_map) {
     kube::JsonReader reader;
     const kube::Object object(reader.read({config_map.json}).value_or(kube::JsonValue()));
     auto stored = policy::read_stored_declaration(policy_, object, dependencies_.now());
@@ -181,8 +190,8 @@ class Run {
     refusal_ = stored.objects ? "" : stored.objects.error().message;
     if (settings_.is_revoke_only) refusal_ = "the policy could not be loaded";
     is_only_forbidden_ = stored.is_only_forbidden && !settings_.is_revoke_only;
-    valueless_ = config_map.valueless;
-    if (proposal() == nullptr) limits_ = config_map.limits;
+    valueless_keys_ = config_map.valueless_keys;
+    if (proposal() == nullptr) required_limits_ = config_map.limits;
     declared_ = std::move(stored.objects ? *stored.objects : stored.raw_objects);
     outcome_.hash = crypto::sha256_hex(stored.text);
     outcome_.findings = std::move(stored.findings);
@@ -190,9 +199,9 @@ class Run {
     attempts_.clear();
   }
 
-  // Returns true if it sent a request, whose effect the next round must read. Until then every
-  // step counts as a problem.
-  bool take(const Step& step) {
+  // Returns true if a request was sent. The step is reported as a problem until a later round reads
+  // its effect back.
+  bool try_step(const Step& step) {
     const Action& first = step.actions.front();
     const std::string key = first.verb + first.subject.text() + first.detail;
     if (const auto& given_up = attempts_[key].given_up) {
@@ -200,20 +209,20 @@ class Run {
       return false;
     }
     if (!step.waits_for.empty() || !dependencies_.pause({})) {
-      blocked_.push_back(why_blocked(step));
-      blocked_.back().is_tolerable = !step.may_restrict();
+      blocked_.push_back(blocked_step_problem(step));
+      blocked_.back().is_tolerable = !step.may_reduce_access();
       return false;
     }
     announce_revocations(step);
-    const auto written = carry_out(step.write, cluster_, admin_);
+    const auto result = execute_write(step.write, cluster_, admin_);
     for (Action action : step.actions) {
-      action.detail += written.value_or("");
-      dependencies_.audit(action, outcome_.hash, written ? nullptr : &written.error());
+      action.detail += result.value_or("");
+      dependencies_.audit(action, outcome_.hash, result ? nullptr : &result.error());
     }
-    if (written && step.replaces_lost_password)
+    if (result && step.replaces_lost_password)
       outcome_.replaced_passwords.push_back(first.subject.name);
-    Problem problem = written ? not_read_back(step) : written.error();
-    problem.is_tolerable = !step.may_restrict();
+    Problem problem = result ? unconfirmed_write_problem(step) : result.error();
+    problem.is_tolerable = !step.may_reduce_access();
     if (!may_retry(key, problem)) attempts_[key].given_up = problem;
     outcome_.problems.push_back(problem);
     return true;
@@ -236,16 +245,15 @@ class Run {
   Purpose purpose_;
   Cluster cluster_;
   AdminApi admin_;
-  std::string version_;  // of the ConfigMap that declared_ is from
+  std::string version_;  // The resourceVersion of the ConfigMap that declared_ was read from.
   tempo::DeclaredObjects declared_;
-  std::string refusal_;  // why nothing may be issued from declared_, or empty
-  bool is_only_forbidden_ =
-      false;  // the refusal is the policy's, and declared_ is all that is meant
-  ValuelessKeys valueless_;
-  std::string limits_;  // that must be stored before declared_ is followed
+  std::string refusal_;             // Why no token may be issued from declared_, or empty.
+  bool is_only_forbidden_ = false;  // The policy is the only reason for refusal_.
+  ValuelessKeys valueless_keys_;
+  std::string required_limits_;  // The limits that must be stored before declared_ is applied.
   std::map<std::string, Attempts> attempts_;
-  std::vector<Problem> blocked_;   // the steps that the last round did not try
-  std::optional<Problem> unread_;  // why the last round had no plan
+  std::vector<Problem> blocked_;         // The steps that the last round did not try.
+  std::optional<Problem> read_problem_;  // Why the last round could not make a plan.
   Outcome outcome_;
 };
 
@@ -253,12 +261,12 @@ class Run {
 
 Outcome plan(const Settings& settings, const policy::Policy& policy,
              const Dependencies& dependencies, const Proposal* proposal) {
-  return Run(settings, policy, dependencies, proposal).finish();
+  return Run(settings, policy, dependencies, proposal).run_to_completion();
 }
 
 Outcome apply(const Settings& settings, const policy::Policy& policy,
               const Dependencies& dependencies) {
-  return Run(settings, policy, dependencies, Applying{}).finish();
+  return Run(settings, policy, dependencies, Applying{}).run_to_completion();
 }
 
 }  // namespace tempo_admission::provision

@@ -1,4 +1,5 @@
-// The parts of a Secret that provisioning owns. Knows nothing of how it is stored.
+// The fields of a Kubernetes Secret that provisioning manages. The same type is used for a token's
+// Secret and for the gateway's password file.
 #pragma once
 
 #include <map>
@@ -12,23 +13,26 @@ namespace tempo_admission::provision {
 struct Secret {
   std::string namespace_name;
   std::string name;
-  // As it was read; both are empty if it does not exist. A write fails unless they still hold.
+  // The UID and resourceVersion when the Secret was read, or empty if it does not exist. A write
+  // fails if they have changed since.
   std::string uid = {};
   std::string version = {};
 
   std::string username = {};
   std::string password = {};
-  std::string next_password = {};  // of a rotation, until the password file has it
+  std::string next_password = {};  // A rotation's new password, until the password file has it.
   std::string password_file = {};
-  std::map<std::string, std::string> narrowing_files = {};  // beside the password file, by key
-  std::string revoked = {};  // a line for each of the password file's last revocations
+  // The narrowing files (see password_file.hpp), by their key in the Secret.
+  std::map<std::string, std::string> narrowing_files = {};
+  std::string revocation_log = {};  // The password file's log of recent revocations, one per line.
 
-  // Gateway: the version of the password file that the newest password may be added to.
-  std::string issued_for = {};
-  std::string former_hashes = {};  // a line for each of the last passwords that it has replaced
+  // For the gateway: the version of the password file to which the newest password may be added.
+  std::string issued_for_version = {};
+  // The hashes of the most recently replaced passwords, one per line.
+  std::string former_hashes = {};
 
-  // Admin API: its names for the token in `password`, for one that may have been created and is
-  // not stored yet, and for one that will never be stored.
+  // For the admin API: the names of the token whose value is in `password`, of a token that may
+  // have been created but is not stored yet, and of a token whose value will never be stored.
   std::string stored_token = {};
   std::string pending_token = {};
   std::string abandoned_token = {};
@@ -37,7 +41,7 @@ struct Secret {
   [[nodiscard]] Resource subject() const { return {"Secret", namespace_name + '/' + name}; }
 };
 
-// The Secret of each token, by the token's name. One that is not ours is a problem.
+// Maps each token's name to its Secret, or to a Problem if the Secret is unreadable or not ours.
 using TokenSecrets = std::map<std::string, Result<Secret, Problem>>;
 
 }  // namespace tempo_admission::provision

@@ -19,33 +19,41 @@
 namespace tempo_admission::provision {
 namespace {
 
-Result<Secret, Problem> read_password_secret(const Surveyor& from) {
-  return from.cluster.read({from.settings.namespace_name, from.settings.password_secret});
+Result<Secret, Problem> read_password_secret(const Surveyor& surveyor) {
+  return surveyor.cluster.read_secret(
+      {surveyor.settings.namespace_name, surveyor.settings.password_secret});
 }
 
-Changes plan_file(const tempo::DeclaredObjects& declared, Grants grants,
-                  const TokenSecrets& secrets, const Secret& file, const Surveyor& from) {
-  const auto kept = keep_dropped(read_passwords(file).logins, declared, from.valueless, grants);
-  Changes plan = plan_gateway(grants, secrets, file, from.now);
-  plan.problems.insert(plan.problems.end(), kept.begin(), kept.end());
+Changes plan_gateway_keeping_dropped_tokens(const tempo::DeclaredObjects& declared, Grants grants,
+                                            const TokenSecrets& secrets, const Secret& file,
+                                            const Surveyor& surveyor) {
+  const auto problems =
+      keep_dropped_tokens(read_passwords(file).logins, declared, surveyor.valueless_keys, grants);
+  Changes plan = plan_gateway(grants, secrets, file, surveyor.now);
+  plan.problems.insert(plan.problems.end(), problems.begin(), problems.end());
   return plan;
 }
 
-// `limit` takes the file's logins, and returns grants that exceed none of them.
-template <class Limit>
-Result<Changes, Problem> survey_held(const tempo::DeclaredObjects& declared, const Surveyor& from,
-                                     const Limit& limit) {
-  return read_password_secret(from).map([&](const Secret& file) {
+// `compute_grants` receives the password file's logins, and must return grants that do not exceed
+// them.
+template <class GrantsFunction>
+Result<Changes, Problem> plan_within_current_grants(const tempo::DeclaredObjects& declared,
+                                                    const Surveyor& surveyor,
+                                                    const GrantsFunction& compute_grants) {
+  return read_password_secret(surveyor).map([&](const Secret& file) {
     if (!file.exists()) return Changes{};
-    return plan_file(declared, limit(read_passwords(file).logins), {}, file, from);
+    return plan_gateway_keeping_dropped_tokens(
+        declared, compute_grants(read_passwords(file).logins), {}, file, surveyor);
   });
 }
 
-// Whoever may edit a token's Secret must not be able to point it at another token.
-Secret with_own_names_only(Secret secret, const std::string& token, const std::string& owner) {
+// Clears the token names in the Secret that were not issued for this token. Otherwise, anyone who
+// can edit the Secret could point it at somebody else's token.
+Secret clear_foreign_token_names(Secret secret, const std::string& token,
+                                 const std::string& owner) {
   for (auto* name : {&secret.stored_token, &secret.pending_token, &secret.abandoned_token})
-    if (!is_issued_with(token_prefix(token, owner), *name) &&
-        !is_issued_with(token_prefix(token, {}), *name))
+    if (!is_issued_name_with_prefix(token_prefix(token, owner), *name) &&
+        !is_issued_name_with_prefix(token_prefix(token, {}), *name))
       name->clear();
   return secret;
 }
@@ -58,15 +66,15 @@ bool needs_default_cluster(const tempo::DeclaredObjects& declared) {
                              [](const auto& tenant) { return tenant.second.cluster.empty(); });
 }
 
-Result<AdminState, Problem> read_lists(const tempo::DeclaredObjects& declared,
-                                       const AdminApi& admin) {
+Result<AdminState, Problem> read_admin_state(const tempo::DeclaredObjects& declared,
+                                             const AdminApi& admin) {
   AdminState state;
   for (const auto& [kind, objects] :
        {std::pair{tenant_kind, &state.tenants}, std::pair{policy_kind, &state.access_policies},
         std::pair{token_kind, &state.tokens}}) {
-    auto listed = admin.list(kind);
-    if (!listed) return tl::unexpected(listed.error());
-    *objects = *std::move(listed);
+    auto fetched = admin.list(kind);
+    if (!fetched) return tl::unexpected(fetched.error());
+    *objects = *std::move(fetched);
   }
   if (!needs_default_cluster(declared)) return state;
   const auto clusters = admin.list(cluster_kind);
@@ -75,80 +83,90 @@ Result<AdminState, Problem> read_lists(const tempo::DeclaredObjects& declared,
   return state;
 }
 
-// An object that cannot be looked up is planned as absent, which never leads to a harmful write.
-Result<Changes, Problem> survey_admin_api(const tempo::DeclaredObjects& declared,
-                                          const Grants& grants, const Surveyor& from) {
-  auto state = read_lists(declared, from.admin);
+// An object that cannot be fetched is treated as absent, which never leads to a harmful write.
+Result<Changes, Problem> read_and_plan_admin_api(const tempo::DeclaredObjects& declared,
+                                                 const Grants& grants, const Surveyor& surveyor) {
+  auto state = read_admin_state(declared, surveyor.admin);
   if (!state) return tl::unexpected(state.error());
-  state->owner = from.settings.namespace_name + '/' + from.settings.config_map;
-  state->own_namespace = from.settings.namespace_name;
+  state->owner = surveyor.settings.namespace_name + '/' + surveyor.settings.config_map;
+  state->own_namespace = surveyor.settings.namespace_name;
   std::vector<Problem> problems;
-  const auto look_up = [&](AdminKind kind, const std::string& name, AdminObjects& objects) {
-    if (auto found = from.admin.look_up(kind, name, objects); !found)
-      problems.push_back(found.error());
+  const auto fetch_if_missing = [&](AdminKind kind, const std::string& name,
+                                    AdminObjects& objects) {
+    if (auto fetched = surveyor.admin.fetch_if_missing(kind, name, objects); !fetched)
+      problems.push_back(fetched.error());
   };
-  for (const auto& tenant : declared.tenants) look_up(tenant_kind, tenant.first, state->tenants);
+  for (const auto& tenant : declared.tenants)
+    fetch_if_missing(tenant_kind, tenant.first, state->tenants);
   for (const auto& policy : declared.access_policies)
-    look_up(policy_kind, policy.first, state->access_policies);
+    fetch_if_missing(policy_kind, policy.first, state->access_policies);
   for (const auto& [token, grant] : grants) {
-    auto secret = from.cluster.read({grant.secret_namespace, grant.secret_name});
+    auto secret = surveyor.cluster.read_secret({grant.secret_namespace, grant.secret_name});
     if (secret) {
-      secret = with_own_names_only(*secret, token, state->owner);
+      secret = clear_foreign_token_names(*secret, token, state->owner);
       for (const auto& name :
            {secret->stored_token, secret->pending_token, secret->abandoned_token})
-        look_up(token_kind, name, state->tokens);
+        fetch_if_missing(token_kind, name, state->tokens);
     }
-    if (!secret || secret->stored_token.empty()) look_up(token_kind, token, state->tokens);
+    if (!secret || secret->stored_token.empty()) fetch_if_missing(token_kind, token, state->tokens);
     state->secrets.emplace(token, std::move(secret));
   }
-  Changes plan = plan_admin_api(declared, grants, *state, from.now);
+  Changes plan = plan_admin_api(declared, grants, *state, surveyor.now);
   plan.problems.insert(plan.problems.end(), problems.begin(), problems.end());
   return plan;
 }
 
 }  // namespace
 
-Result<Changes, Problem> Surveyor::everything(const tempo::DeclaredObjects& declared) const {
-  const Grants grants = grants_of(declared, settings.namespace_name, now);
-  if (settings.backend == Backend::admin_api) return survey_admin_api(declared, grants, *this);
+Result<Changes, Problem> Surveyor::plan_everything(const tempo::DeclaredObjects& declared) const {
+  const Grants grants = resolve_grants(declared, settings.namespace_name, now);
+  if (settings.backend == Backend::admin_api)
+    return read_and_plan_admin_api(declared, grants, *this);
   TokenSecrets secrets;
   for (const auto& [token, grant] : grants)
     if (grant.is_usable())
-      secrets.emplace(token, cluster.read({grant.secret_namespace, grant.secret_name}));
-  return read_password_secret(*this).map(
-      [&](const Secret& file) { return plan_file(declared, grants, secrets, file, *this); });
-}
-
-Result<Changes, Problem> Surveyor::password_file(const tempo::DeclaredObjects& declared) const {
+      secrets.emplace(token, cluster.read_secret({grant.secret_namespace, grant.secret_name}));
   return read_password_secret(*this).map([&](const Secret& file) {
-    return plan_file(declared, grants_of(declared, settings.namespace_name, now), {}, file, *this);
+    return plan_gateway_keeping_dropped_tokens(declared, grants, secrets, file, *this);
   });
 }
 
-Result<Changes, Problem> Surveyor::revocations(tempo::DeclaredObjects written) const {
-  // No token was issued under an invalid name, and none may reach a file or the log.
-  std::erase_if(written.tokens,
-                [](const auto& token) { return shown_name(token.first) != token.first; });
-  Grants grants = grants_of(written, settings.namespace_name, now);
+Result<Changes, Problem> Surveyor::plan_password_file(
+    const tempo::DeclaredObjects& declared) const {
+  return read_password_secret(*this).map([&](const Secret& file) {
+    return plan_gateway_keeping_dropped_tokens(
+        declared, resolve_grants(declared, settings.namespace_name, now), {}, file, *this);
+  });
+}
+
+Result<Changes, Problem> Surveyor::plan_revocations(tempo::DeclaredObjects raw_objects) const {
+  // No token was ever issued under an invalid name, and such a name must not reach a file or the
+  // log.
+  std::erase_if(raw_objects.tokens,
+                [](const auto& token) { return sanitize_name(token.first) != token.first; });
+  Grants grants = resolve_grants(raw_objects, settings.namespace_name, now);
   if (settings.backend == Backend::gateway)
-    return survey_held(written, *this, [&](const Logins& logins) {
-      return held_unless_ended(logins, written, grants);
+    return plan_within_current_grants(raw_objects, *this, [&](const Logins& logins) {
+      return current_grants_minus_revoked(logins, raw_objects, grants);
     });
-  // The policy may have refused the declaration for naming others' tenants and access policies, so
-  // these are left alone, and vouch for no token.
-  std::erase_if(grants, [](const auto& grant) { return grant.second.ended.empty(); });
+  // The policy may have refused the declaration because it refers to other users' tenants and
+  // access policies. So those objects are not changed, and are not used as evidence that a token is
+  // ours.
+  std::erase_if(grants, [](const auto& grant) { return grant.second.end_reason.empty(); });
   if (grants.empty()) return Changes{};
-  tempo::DeclaredObjects ended;
-  for (const auto& grant : grants) ended.tokens[grant.first] = {};
-  return survey_admin_api(ended, grants, *this).map([](Changes plan) {
+  tempo::DeclaredObjects ended_objects;
+  for (const auto& grant : grants) ended_objects.tokens[grant.first] = {};
+  return read_and_plan_admin_api(ended_objects, grants, *this).map([](Changes plan) {
     return Changes{.steps = std::move(plan.steps)};
   });
 }
 
-Result<Changes, Problem> Surveyor::restrictions(const tempo::DeclaredObjects& forbidden) const {
-  if (settings.backend == Backend::admin_api) return revocations(forbidden);
-  return survey_held(forbidden, *this, [&](const Logins& logins) {
-    return held_and_granted(logins, grants_of(forbidden, settings.namespace_name, now));
+Result<Changes, Problem> Surveyor::plan_restrictions(
+    const tempo::DeclaredObjects& forbidden) const {
+  if (settings.backend == Backend::admin_api) return plan_revocations(forbidden);
+  return plan_within_current_grants(forbidden, *this, [&](const Logins& logins) {
+    return intersect_with_current_grants(logins,
+                                         resolve_grants(forbidden, settings.namespace_name, now));
   });
 }
 

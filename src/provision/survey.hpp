@@ -1,4 +1,5 @@
-// Reads what a planner needs, in the order that makes its plan safe, and calls it. Writes nothing.
+// Reads the current state in the order that the planners require, and calls the right planner.
+// Nothing here writes to a server.
 #pragma once
 
 #include <chrono>
@@ -19,19 +20,22 @@ struct Surveyor {
   const Cluster& cluster;
   const AdminApi& admin;
   std::chrono::sys_seconds now;
-  ValuelessKeys valueless;
+  ValuelessKeys valueless_keys;
 
-  // The error is a problem that leaves nothing to plan. A problem with one object is in the plan.
-  [[nodiscard]] Result<Changes, Problem> everything(const tempo::DeclaredObjects& declared) const;
-  // Plans the gateway's password file alone, so that no token's Secret can hold up a revocation.
-  [[nodiscard]] Result<Changes, Problem> password_file(
+  // Returns an error only if nothing can be planned. Problems with single objects are part of the
+  // plan.
+  [[nodiscard]] Result<Changes, Problem> plan_everything(
       const tempo::DeclaredObjects& declared) const;
-  // For a declaration with an error, or without its limits: plans only the end of what is inactive
-  // or has expired.
-  [[nodiscard]] Result<Changes, Problem> revocations(tempo::DeclaredObjects written) const;
-  // For a declaration whose only errors are the policy's: plans the same, and at the gateway also
-  // the end of all that it has removed.
-  [[nodiscard]] Result<Changes, Problem> restrictions(
+  // Plans only the gateway's password file, so that an unreadable token Secret cannot delay a
+  // revocation.
+  [[nodiscard]] Result<Changes, Problem> plan_password_file(
+      const tempo::DeclaredObjects& declared) const;
+  // Plans only the revocation of inactive and expired tokens. This is used if the declaration has
+  // an error, or its limits are not stored.
+  [[nodiscard]] Result<Changes, Problem> plan_revocations(tempo::DeclaredObjects raw_objects) const;
+  // Like plan_revocations(), but at the gateway also revokes the access that the declaration has
+  // removed. This is used if the declaration is valid, but the policy forbids it.
+  [[nodiscard]] Result<Changes, Problem> plan_restrictions(
       const tempo::DeclaredObjects& forbidden) const;
 };
 

@@ -1,6 +1,6 @@
-// Keys of the chart's values that were left without a value, which drops the entries of earlier
-// files. The chart notes them where it cannot look at the cluster to see what that would revoke.
-// Pure.
+// A key of the Helm values that has no value, such as a bare `tokens:`, drops the entries of
+// earlier values files. If the chart cannot query the cluster to see which tokens that would
+// revoke, it lists such keys in an annotation of the ConfigMap.
 #pragma once
 
 #include <optional>
@@ -19,13 +19,15 @@ struct ValuelessKeys {
   bool tokens = false;
 };
 
-// Takes the keys' names, separated by commas.
-[[nodiscard]] ValuelessKeys valueless_keys_in(std::string_view names);
+// Parses a comma-separated list of key names.
+[[nodiscard]] ValuelessKeys parse_valueless_keys(std::string_view names);
 
-// For a token that works with `held` and is not declared: returns a problem if one of the keys may
-// have dropped it. templates/_declaration.tpl asks the same of the stored declaration.
-[[nodiscard]] std::optional<Problem> dropped_by(const ValuelessKeys& keys, const std::string& token,
-                                                const Grant& held,
-                                                const tempo::DeclaredObjects& declared);
+// Returns a problem if one of the keys may have dropped `token`, which is no longer declared but
+// still has the grant `current`. templates/_declaration.tpl makes the same check on the stored
+// declaration.
+[[nodiscard]] std::optional<Problem> check_dropped_token(const ValuelessKeys& keys,
+                                                         const std::string& token,
+                                                         const Grant& current,
+                                                         const tempo::DeclaredObjects& declared);
 
 }  // namespace tempo_admission::provision

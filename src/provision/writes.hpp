@@ -1,4 +1,4 @@
-// Carries out one write of a plan. Knows nothing of why it is needed, and never tries twice.
+// Executes one write of a plan, without retrying.
 #pragma once
 
 #include <string>
@@ -11,11 +11,13 @@
 
 namespace tempo_admission::provision {
 
-// Returns what the audit trail should add to the action's detail; usually nothing.
-[[nodiscard]] Result<std::string, Problem> carry_out(const Write& write, const Cluster& cluster,
-                                                     const AdminApi& admin);
+// On success, returns text to append to the action's detail in the audit log, which is usually
+// empty.
+[[nodiscard]] Result<std::string, Problem> execute_write(const Write& write, const Cluster& cluster,
+                                                         const AdminApi& admin);
 
-// Returns what to report about a step whose write was accepted, if it is planned again.
-[[nodiscard]] Problem not_read_back(const Step& step);
+// Returns the problem to report if a step's write was accepted, but its effect is not visible
+// afterwards.
+[[nodiscard]] Problem unconfirmed_write_problem(const Step& step);
 
 }  // namespace tempo_admission::provision

@@ -1,4 +1,4 @@
-// What a run is given: its settings, and functions for all that is not pure.
+// The inputs of a provisioning run: its settings, and callbacks for all I/O and for the clock.
 #pragma once
 
 #include <chrono>
@@ -17,14 +17,16 @@ enum class Backend : std::uint8_t { gateway, admin_api };
 
 struct Settings {
   Backend backend = Backend::gateway;
-  std::string namespace_name;  // of the ConfigMap and of the password file
+  std::string namespace_name;  // The namespace of the ConfigMap and of the password file's Secret.
   std::string config_map;
   std::string password_secret = "tempo-gateway-htpasswd";
-  bool is_revoke_only = false;  // treat the declaration like one with an error
-  bool is_rollback = false;     // what the policy holds back is a tolerable problem
+  // Revoke but never issue tokens, as if the declaration had an error.
+  bool is_revoke_only = false;
+  bool is_rollback = false;  // If set, changes that the policy blocks are a tolerable problem.
 };
 
-// A ConfigMap that is not stored. No webhook has judged it, so only plan() takes one.
+// A ConfigMap that is not stored in the cluster. No webhook has checked it, so only plan() accepts
+// a Proposal.
 struct Proposal {
   std::map<std::string, std::string> labels, annotations, data;
 };
@@ -32,18 +34,20 @@ struct Proposal {
 // Sends one request with the caller's credentials.
 using Send = std::function<Result<client::Response, client::Failure>(client::Request)>;
 
-// Everything that a run takes from outside.
+// The external effects of a run, which the caller supplies.
 struct Dependencies {
   Send kubernetes;
-  Send admin_api;  // only for that back end
+  Send admin_api;  // Used only with Backend::admin_api.
   std::function<std::chrono::sys_seconds()> now;
-  // Waits for about that long. Returns false at once if the deadline would pass.
+  // Sleeps for about the given time. Returns false at once if the deadline would pass.
   std::function<bool(std::chrono::milliseconds)> pause;
-  // Gets each action after its request, with the declaration's hash; `problem` is null on success.
+  // Called for each action after its request, with the declaration's hash. `problem` is null on
+  // success.
   std::function<void(const Action&, const std::string& hash, const Problem* problem)> audit;
-  // Learns why nothing can be read before the run tries again.
+  // Called with the reason when the current state cannot be read, before the run tries again.
   std::function<void(const Problem&)> on_read_retry;
-  // Gets each action that takes access away before its request, in case the run is killed.
+  // Called before the request of each action that revokes access, so that the action is logged even
+  // if the run is killed.
   std::function<void(const Action&, const std::string& hash)> announce_revocation = [](auto&&...) {
   };
 };

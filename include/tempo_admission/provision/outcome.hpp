@@ -1,4 +1,5 @@
-// What a run does and finds. No string in it contains a token or a response body.
+// The results of a provisioning run. None of their strings contains a token's secret value or a
+// response body.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +11,7 @@
 
 namespace tempo_admission::provision {
 
-// What a run changes or finds.
+// Identifies an object that a run changes or reports on.
 struct Resource {
   std::string kind;  // "tenant", "access policy", "token", "Secret", "ConfigMap", "admin API"
   std::string name;
@@ -24,7 +25,7 @@ struct Action {
   std::string detail = {};
 };
 
-// For how long a run tries again. `briefly` is for an answer that may be out of date.
+// How long a run retries after a problem. `briefly` is for responses that may merely be stale.
 enum class Retry : std::uint8_t { never, briefly, until_deadline };
 
 struct Problem {
@@ -32,30 +33,36 @@ struct Problem {
   std::string message;
   std::string hint = {};
   Retry retry = Retry::never;
-  // It keeps somebody from getting access, and leaves nobody with access that should have ended.
+  // True if the problem only withholds new access, and nobody keeps access that should have ended.
   bool is_tolerable = false;
 };
 
-// A token that needs a later expiration. That is not a problem of the run, which would fail it.
+// A token that has expired or will expire soon. This is not a Problem, because that would fail the
+// run.
 struct ExpiringToken {
   std::string name;
   std::set<std::string> tenants;
   std::string expiration;  // RFC 3339
 };
 
-// What the last reading showed, and which passwords the run has replaced.
+// The state that the run saw in its last round, and the passwords that it has replaced.
 struct Outcome {
-  std::string hash;                            // SHA-256 of the declaration; empty if never read
-  std::vector<policy::Finding> findings = {};  // of the check
-  std::vector<Action> actions = {};            // that are still to do
-  std::vector<Resource> undeclared = {};       // active in the admin API, and left alone
-  std::vector<Problem> problems = {};          // none after apply(): all reads back as declared
+  std::string hash;                            // SHA-256 of the declaration, or "" if never read.
+  std::vector<policy::Finding> findings = {};  // From the check of the declaration.
+  std::vector<Action> actions = {};            // The actions that remain to be done.
+  // Objects that are active in the admin API but not declared. They are left alone.
+  std::vector<Resource> undeclared = {};
+  std::vector<Problem> problems = {};  // Empty after apply() if everything reads back as declared.
   std::vector<ExpiringToken> expiring = {};
   std::vector<ExpiringToken> expired = {};
-  // The tokens that got a new password because the password file had lost the one in their Secret.
+  // The tokens that got a new password, because the password in their Secret was missing from the
+  // password file.
   std::vector<std::string> replaced_passwords = {};
-  bool has_undeclared_own_token = false;  // one in `undeclared` was issued for this declaration
-  bool could_read = false;  // if not, the last problem says which server or object was missing
+  // True if a token in `undeclared` was once issued for this declaration.
+  bool has_undeclared_own_token = false;
+  // False if the last round could not read the current state. The last problem then gives the
+  // reason.
+  bool could_read = false;
 };
 
 }  // namespace tempo_admission::provision

@@ -1,5 +1,5 @@
-// Brings a back end and the token Secrets to what a stored declaration asks for. Knows nothing of
-// flags, sockets or output formats.
+// Reconciles a back end (the gateway or the admin API) and the tokens' Secrets with a declaration
+// of tenants that is stored in a ConfigMap.
 #pragma once
 
 #include "tempo_admission/policy/policy.hpp"
@@ -8,12 +8,13 @@
 
 namespace tempo_admission::provision {
 
-// Only reads. A proposal takes the place of the stored ConfigMap, which need not exist.
+// Returns the actions that apply() would take, without writing anything. If `proposal` is set, it
+// is used instead of the stored ConfigMap, which need not exist.
 [[nodiscard]] Outcome plan(const Settings& settings, const policy::Policy& policy,
                            const Dependencies& dependencies, const Proposal* proposal = nullptr);
 
-// Reads, plans and writes in rounds, until a round finds nothing that it can do. A run may be
-// killed at any point, and several may run at once.
+// Reads, plans and writes in rounds, until a round can make no more progress. It is safe to kill a
+// run at any point, and to start several runs at once.
 [[nodiscard]] Outcome apply(const Settings& settings, const policy::Policy& policy,
                             const Dependencies& dependencies);
 
