@@ -32,8 +32,8 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// A text with a mistake has any blanks, quotes and line ends, and need not be UTF-8.
-RE2 pattern(const std::string& text) {
+// Matches as Latin-1, because the patterns also run on malformed files that may not be UTF-8.
+RE2 compile_pattern(const std::string& text) {
   return {text, RE2::Latin1};
 }
 
@@ -46,11 +46,11 @@ bool has_top_key(std::string_view text, const std::string& key) {
   return text.starts_with(key + ':') || has_any_word(text, {'\n' + key + ':', '\r' + key + ':'});
 }
 
-bool says_kind(std::string_view text) {
+bool has_kind_key(std::string_view text) {
   return has_top_key(text, "kind") || has_any_word(text, {"\"kind\""});
 }
 
-// The file, or its directory, is called as people call Tempo's values.
+// Returns whether the name of the file or its directory is typical of Helm values for Tempo.
 bool is_named_like_values(std::string_view path) {
   const auto name = name_of(path);
   const auto directory = directory_of(path);
@@ -60,34 +60,35 @@ bool is_named_like_values(std::string_view path) {
                           : name.starts_with("values") && helm::is_in_table(parent);
 }
 
-// Other charts have a key `tempo` too, so these count only in a file that is meant as values.
-constexpr auto paths_of_single_binary =
+// Values of the single-binary chart. Other charts also have a `tempo` key, so these paths count
+// only in a file that is intended as Helm values.
+constexpr auto single_binary_value_paths =
     std::to_array<std::string_view>({"tempo.retention", "tempo.storage", "tempo.server"});
 
-bool is_meant_as_values(const FileText& file) {
+bool is_intended_as_values(const FileText& file) {
   return file.chosen == Chosen::by_name || has_any_word(file.path, {"values", "helm"});
 }
 
-bool are_values(const Value& mapping, const FileText& file) {
+bool looks_like_tempo_values(const Value& mapping, const FileText& file) {
   if (mapping.members.empty() || has_any_path(mapping, {"datasources", "services", "apiVersion"}))
     return false;
   if (has_tempo_values(mapping) || is_named_like_values(file.path)) return true;
-  const bool names_its_chart = has_any_word(file.text, {"# tempo-admission/chart:"});
+  const bool has_chart_comment = has_any_word(file.text, {"# tempo-admission/chart:"});
   const bool declares_releases =
       has_any_path(mapping, {"releases", "helm", "helmCharts", "dependencies"});
-  if (names_its_chart && !declares_releases) return true;
+  if (has_chart_comment && !declares_releases) return true;
   if (file.chosen == Chosen::by_name && helm::has_form_of_declaration(mapping)) return true;
   const auto has_path = [&](std::string_view path) { return has_any_path(mapping, {path}); };
-  return is_meant_as_values(file) && std::ranges::any_of(paths_of_single_binary, has_path);
+  return is_intended_as_values(file) && std::ranges::any_of(single_binary_value_paths, has_path);
 }
 
-// Values may have nothing but `overrides` or `storage`, and then only their name says what they
-// are.
-Content own_content(const FileText& file) {
+// Returns whether the file is a tempo.yaml, an overrides file or neither. Helm values that set only
+// `overrides` or `storage` look like those files, so the file's name decides in that case.
+Content classify_tempo_file(const FileText& file) {
   using Kind = tempo::Recognition::Kind;
-  const Kind by_name =
+  const Kind kind_by_name =
       has_any_word(name_of(file.path), {"overrides"}) ? Kind::overrides : Kind::config;
-  const auto [kind, is_evident] = tempo::recognize(file.text, by_name);
+  const auto [kind, is_evident] = tempo::recognize(file.text, kind_by_name);
   const bool is_called_tempo = file.chosen == Chosen::by_name ||
                                name_of(file.path).starts_with("tempo.") ||
                                (kind == Kind::overrides && says_tempo(file.path));
@@ -97,7 +98,7 @@ Content own_content(const FileText& file) {
   return kind == Kind::config ? Content::config : Content::overrides;
 }
 
-bool has_lines_of_config(std::string_view text) {
+bool has_tempo_config_keys(std::string_view text) {
   const bool has_receivers =
       has_any_word(text, {"distributor:"}) && has_any_word(text, {"receivers:"});
   const bool has_storage =
@@ -105,141 +106,152 @@ bool has_lines_of_config(std::string_view text) {
   return has_receivers || has_storage;
 }
 
-// A mention is not enough: the files of Grafana and of collectors have Tempo's address.
-bool has_tempo_lines(std::string_view text, std::string_view path) {
-  static const RE2 names_tempo = pattern(
+// Returns whether unparsed text appears to configure or deploy Tempo. The word "tempo" is not
+// enough, because the files of Grafana and of collectors contain Tempo's address.
+bool appears_to_configure_tempo(std::string_view text, std::string_view path) {
+  static const RE2 tempo_marker = compile_pattern(
       R"((grafana/|charts?/|(chart|chart_ref|remoteChart|kubernetes.io/name|helm.sh/chart)\W{1,5}))"
       R"((tempo|tempo-distributed|lgtm-distributed|tempo-tenants)(-\d|[^\w./-]|$)|per_tenant_overrides\W|)"
       R"(tempo-admission.io/|tempo.grafana.com/v|(access_policies|tenantsByName)\W)");
-  static const RE2 lists_chart = pattern(R"(name\W{1,5}tempo(-distributed)?([^\w./-]|$))");
-  static const RE2 has_release =
-      pattern(R"(kind\W{1,5}(HelmRelease|HelmChart|Application)|helmCharts\W|dependencies\W)");
-  if (has_lines_of_config(text) || is_named_like_values(path) || has_match(text, names_tempo))
+  static const RE2 chart_name_pattern =
+      compile_pattern(R"(name\W{1,5}tempo(-distributed)?([^\w./-]|$))");
+  static const RE2 release_pattern = compile_pattern(
+      R"(kind\W{1,5}(HelmRelease|HelmChart|Application)|helmCharts\W|dependencies\W)");
+  if (has_tempo_config_keys(text) || is_named_like_values(path) || has_match(text, tempo_marker))
     return true;
-  const bool declares_release = has_match(text, has_release);
-  if (!says_tempo(name_of(path))) return declares_release && has_match(text, lists_chart);
+  const bool declares_release = has_match(text, release_pattern);
+  if (!says_tempo(name_of(path))) return declares_release && has_match(text, chart_name_pattern);
   return declares_release || has_top_key(text, "tempo") || has_top_key(text, "overrides");
 }
 
-// A README, a dashboard, a data source, a helper for labels or an Ingress can hold none of Tempo's
-// settings.
+// Returns false for files that cannot contain Tempo's settings, such as a README, a dashboard, a
+// data source, a template helper or an Ingress.
 bool may_hold_settings(const FileText& file) {
-  static const RE2 has_kind = pattern(R"((^|\n)kind: *["']?[A-Z])");
-  static const RE2 of_settings = pattern(
+  static const RE2 kind_pattern = compile_pattern(R"((^|\n)kind: *["']?[A-Z])");
+  static const RE2 settings_kind_pattern = compile_pattern(
       R"(kind: *["']?(ConfigMap|Secret|Deployment|StatefulSet|DaemonSet|Pod\b|Helm|Application|Tempo|Kustom|List|\{))");
-  static const RE2 has_settings = pattern(
+  static const RE2 settings_key_pattern = compile_pattern(
       R"(\s(distributor|receivers|trace|overrides|tempo\.ya?ml):|config\.file|kind: *(Helm|App|Tempo))");
-  const bool is_object = has_match(file.text, has_kind);
-  const bool has_other_job = has_any_word(file.text, {"\"panels\"", "datasources:"}) ||
-                             (!is_object && has_any_word(file.text, {" define \""}));
+  const bool is_object = has_match(file.text, kind_pattern);
+  const bool has_other_purpose = has_any_word(file.text, {"\"panels\"", "datasources:"}) ||
+                                 (!is_object && has_any_word(file.text, {" define \""}));
   return !has_any_word(name_of(file.path), {".md", ".txt"}) &&
-         (!has_other_job || has_match(file.text, has_settings)) &&
-         (!is_object || has_match(file.text, of_settings));
+         (!has_other_purpose || has_match(file.text, settings_key_pattern)) &&
+         (!is_object || has_match(file.text, settings_kind_pattern));
 }
 
-bool has_top_keys_of_values(std::string_view text) {
+bool has_top_level_values_keys(std::string_view text) {
   const auto has_key = [&](const char* key) { return has_top_key(text, key); };
   return std::ranges::any_of(std::array{"tempo", "tenantsByName", "per_tenant_overrides"},
                              has_key) ||
          (has_key("access_policies") && has_any_word(text, {"traces:"}));
 }
 
-// Of a text that is not valid YAML. Whoever judges it says why.
-Content content_of_lines(const FileText& file) {
+// Classifies a file that is not valid YAML by searching its text. The syntax error is reported
+// later, when the file is checked.
+Content classify_by_text(const FileText& file) {
   const std::string_view text = file.text;
-  if (const Content own = own_content(file); own != Content::other) return own;
-  const bool has_kind = says_kind(text);
-  const bool is_tempos = has_tempo_lines(text, file.path);
+  if (const Content content = classify_tempo_file(file); content != Content::other) return content;
+  const bool has_kind = has_kind_key(text);
+  const bool is_tempo = appears_to_configure_tempo(text, file.path);
   const bool is_named = file.chosen == Chosen::by_name;
-  if (!is_tempos) return is_named ? Content::manifests : Content::other;
+  if (!is_tempo) return is_named ? Content::manifests : Content::other;
   if (is_named && has_kind) return Content::manifests;
   if (has_template(text)) return may_hold_settings(file) ? Content::unrendered : Content::other;
   if (has_kind) return Content::manifests;
-  if (is_named_like_values(file.path) || has_top_keys_of_values(text)) return Content::values;
+  if (is_named_like_values(file.path) || has_top_level_values_keys(text)) return Content::values;
   return is_named ? Content::manifests : Content::unreadable;
 }
 
-// The limits of the conversion to values have no code.
-bool is_beyond_limit(const Diagnostic& why) {
-  return why.code.empty() ||
-         is_one_of(why.code, {code::yaml_too_large.code, code::yaml_too_many_nodes.code,
-                              code::yaml_too_deep.code, code::yaml_too_costly.code,
-                              code::yaml_alias_expansion.code});
+// Returns whether parsing failed because the YAML exceeds a size or complexity limit. Limits that
+// are hit while converting the tree to values have no diagnostic code.
+bool is_limit_error(const Diagnostic& parse_error) {
+  return parse_error.code.empty() ||
+         is_one_of(parse_error.code, {code::yaml_too_large.code, code::yaml_too_many_nodes.code,
+                                      code::yaml_too_deep.code, code::yaml_too_costly.code,
+                                      code::yaml_alias_expansion.code});
 }
 
-// Whether the text has the keys of a path in their order, in any style and at any depth.
-bool has_keys_of(std::string_view path, std::string_view text) {
+// Returns whether the keys of the dotted `path` appear in `text` in that order, in any YAML style
+// and at any depth.
+bool contains_keys_in_order(std::string_view path, std::string_view text) {
   std::string keys;
   for (const auto key : split(path, '.'))
     keys += R"((^|[\s{,"']))" + std::string(key) + R"(["']? *:.*)";
-  return has_match(text, pattern("(?s)" + keys));
+  return has_match(text, compile_pattern("(?s)" + keys));
 }
 
-// A text that is beyond a limit has no tree, so its keys have to show that it is Tempo's.
-bool has_keys_of_values(const FileText& file) {
-  const auto has_keys = [&](std::string_view path) { return has_keys_of(path, file.text); };
+// Recognizes Tempo's Helm values by searching the text, for a file that exceeds the parser's
+// limits.
+bool contains_tempo_values_keys(const FileText& file) {
+  const auto has_keys = [&](std::string_view path) {
+    return contains_keys_in_order(path, file.text);
+  };
   return std::ranges::any_of(tempo_only_value_paths, has_keys) ||
          has_any_word(file.text, {"# tempo-admission/chart:"}) ||
-         (is_meant_as_values(file) && std::ranges::any_of(paths_of_single_binary, has_keys));
+         (is_intended_as_values(file) && std::ranges::any_of(single_binary_value_paths, has_keys));
 }
 
-// Whether a text installs Tempo's chart or runs its image, in the form of any tool. A template of
-// any language need not be valid YAML.
-bool plainly_deploys_tempo(std::string_view text) {
+// Returns whether the text installs Tempo's chart or runs its image, in any tool's syntax. Returns
+// false for templates, because a template is allowed to be invalid YAML.
+bool clearly_deploys_tempo(std::string_view text) {
   static const std::string name =
       R"((tempo|tempo-distributed|lgtm-distributed|tempo-tenants)(-\d|[^\w./-]|$))";
   static const std::string start = R"((?m)^([^#\n]*[\s{,"'])?)";
-  static const std::string colon = R"(["']?[ \t:]+["']?)";  // it may be what is missing
-  static const RE2 installs =
-      pattern(start + "(chart|chart_ref|remoteChart|chartPath)" + colon + R"((\S*/)?)" + name);
-  static const RE2 runs = pattern(start + "image" + colon + R"(\S*grafana/)" + name);
-  static const RE2 lists = pattern(start + "name" + colon + name);
+  static const std::string colon = R"(["']?[ \t:]+["']?)";  // the colon itself may be missing
+  static const RE2 installs = compile_pattern(start + "(chart|chart_ref|remoteChart|chartPath)" +
+                                              colon + R"((\S*/)?)" + name);
+  static const RE2 runs = compile_pattern(start + "image" + colon + R"(\S*grafana/)" + name);
+  static const RE2 lists = compile_pattern(start + "name" + colon + name);
   if (has_template(text) || has_any_word(text, {"<%", "%{", "{%"})) return false;
   const bool has_list = has_top_key(text, "helmCharts") || has_top_key(text, "dependencies");
   return has_match(text, installs) || has_match(text, runs) || (has_list && has_match(text, lists));
 }
 
-Content content_of_unparsed(const FileText& file, const Diagnostic& why) {
-  const Content content = content_of_lines(file);
-  const bool is_open = content == Content::other || content == Content::unreadable;
-  if (!is_open) return content;
-  if (!is_beyond_limit(why)) return plainly_deploys_tempo(file.text) ? Content::manifests : content;
-  if (!has_keys_of_values(file)) return content;
-  return says_kind(file.text) ? Content::manifests : Content::values;
+Content classify_unparsable_file(const FileText& file, const Diagnostic& parse_error) {
+  const Content content = classify_by_text(file);
+  const bool is_undecided = content == Content::other || content == Content::unreadable;
+  if (!is_undecided) return content;
+  if (!is_limit_error(parse_error))
+    return clearly_deploys_tempo(file.text) ? Content::manifests : content;
+  if (!contains_tempo_values_keys(file)) return content;
+  return has_kind_key(file.text) ? Content::manifests : Content::values;
 }
 
-// Its kind may be misspelled or missing.
+// Checks only the labels, because the object's kind may be misspelled or missing.
 bool is_labelled_tempo(const Value& object) {
   return label_at(object, "app.kubernetes.io/name") == "tempo" ||
          !label_at(object, "tempo-admission.io/tenants").empty();
 }
 
 void add_object(const Object& object, Documents& documents, FileFacts& facts) {
-  // What a release consists of that `check` looks at together: processes, files and metrics.
-  const bool concerns_others =
+  // `check` examines these kinds together, because they make up a release's processes, files and
+  // metrics.
+  const bool is_part_of_release =
       is_listed(object.kind,
                 "ConfigMap Secret Service ServiceMonitor Deployment StatefulSet DaemonSet "
                 "PodMonitor ReplicaSet Pod Job CronJob TempoMonolithic TempoStack");
   const Value& tree = *object.tree;
-  if (concerns_others || object.kind == "AdmissionReview" || is_labelled_tempo(tree) ||
+  if (is_part_of_release || object.kind == "AdmissionReview" || is_labelled_tempo(tree) ||
       helm::is_for_operator(tree))
     facts.content = Content::manifests;
-  const auto containers = facts.declared.containers.size();
+  const auto previous_container_count = facts.declared.containers.size();
   add_declarations(object, documents, facts.declared);
-  for (const DeployedDirectory& one : find_deployed_directories(object))
-    facts.deployed_directories.emplace_back(one.path, one.is_flux);
+  for (const DeployedDirectory& directory : find_deployed_directories(object))
+    facts.deployed_directories.emplace_back(directory.path, directory.is_flux);
   for (const Value& source : items_at(tree, "spec.postBuild.substituteFrom"))
     facts.linking_words.push_back(text_at(source, "name"));
   if (find_path(tree, "spec.postBuild") != nullptr) facts.has_post_build = true;
   if (object.kind == "Service") facts.service_names.push_back(object.name);
-  if (!concerns_others) return;
-  facts.objects.push_back({.kind = object.kind,
-                           .namespace_name = object.original_namespace,
-                           .name = object.name,
-                           .release = label_at(tree, "app.kubernetes.io/instance"),
-                           .reaches_further = object.kind.ends_with("Monitor") &&
-                                              !members_at(tree, "spec.namespaceSelector").empty(),
-                           .runs_tempo = facts.declared.containers.size() > containers});
+  if (!is_part_of_release) return;
+  facts.objects.push_back(
+      {.kind = object.kind,
+       .namespace_name = object.original_namespace,
+       .name = object.name,
+       .release = label_at(tree, "app.kubernetes.io/instance"),
+       .reaches_further =
+           object.kind.ends_with("Monitor") && !members_at(tree, "spec.namespaceSelector").empty(),
+       .runs_tempo = facts.declared.containers.size() > previous_container_count});
 }
 
 void add_corrections(std::string_view text, FileFacts& facts) {
@@ -256,51 +268,55 @@ void add_corrections(std::string_view text, FileFacts& facts) {
   }
 }
 
-bool may_be_values(const Value& document, Content own, std::string_view path) {
-  return own != Content::other && !helm::is_tempo_config(document) &&
+bool may_be_values(const Value& document, Content tempo_file_kind, std::string_view path) {
+  return tempo_file_kind != Content::other && !helm::is_tempo_config(document) &&
          !name_of(path).starts_with("tempo.") &&
-         (own == Content::config || has_any_word(path, {"values"}));
+         (tempo_file_kind == Content::config || has_any_word(path, {"values"}));
 }
 
-// Documents between manifests that are not objects are ignored.
-void add_other_document(const Value& document, const FileText& file, FileFacts& facts) {
+// Records facts about a document that is not a Kubernetes object. In a file that also has
+// manifests, such a document does not change the file's kind.
+void add_non_object_document(const Value& document, const FileText& file, FileFacts& facts) {
   for (const Member& member : document.members)
     if (member.value.kind == NodeKind::mapping) facts.keys.push_back(member.key);
   facts.is_compose =
       (has_any_word(file.path, {"compose"}) && !items_at(document, "include").empty()) ||
-      std::ranges::any_of(members_at(document, "services"), [](const Member& one) {
-        return has_any_path(one.value, {"image", "build", "extends", "command", "volumes"});
+      std::ranges::any_of(members_at(document, "services"), [](const Member& service) {
+        return has_any_path(service.value, {"image", "build", "extends", "command", "volumes"});
       });
   if (facts.content != Content::other || facts.is_compose) return;
-  facts.content = own_content(file);
+  facts.content = classify_tempo_file(file);
   facts.may_be_values = may_be_values(document, facts.content, file.path);
-  if (facts.content == Content::other && are_values(document, file))
+  if (facts.content == Content::other && looks_like_tempo_values(document, file))
     facts.content = Content::values;
 }
 
 void add_documents(const std::vector<Value>& documents, const FileText& file, FileFacts& facts) {
-  if (!is_object(documents.back())) add_other_document(documents.back(), file, facts);
+  if (!is_object(documents.back())) add_non_object_document(documents.back(), file, facts);
   Declarations& declared = facts.declared;
   facts.has_services = declared.containers.empty() && !declared.services.empty();
   if (facts.has_services) declared.services = std::vector<Service>();
   if (file.chosen == Chosen::by_search) return;
-  const bool refers = !declared.releases.empty() || facts.is_compose || is_kustomization(file.file);
-  if (is_object(documents.front()) || (facts.content == Content::other && !refers))
+  const bool has_references =
+      !declared.releases.empty() || facts.is_compose || is_kustomization(file.file);
+  if (is_object(documents.front()) || (facts.content == Content::other && !has_references))
     facts.content = Content::manifests;
 }
 
-// Jinja's marks can be configured, so its ending is enough.
+// A Jinja file always counts as having placeholders, because Jinja's delimiters are configurable.
 bool has_placeholders(std::string_view file, std::string_view text) {
   return has_any_word(name_of(file), {".j2", ".jinja"}) || has_any_word(text, {"${"}) ||
          has_template(text);
 }
 
-// Tempo's own files have no use for "{{", but Helm values and manifests may pass it on.
-bool is_filled_in(const FileText& file, const FileFacts& facts) {
+// Returns whether the file is a template. "{{" indicates one in tempo.yaml or an overrides file,
+// but Helm values and manifests may contain it literally.
+bool is_unrendered_template(const FileText& file, const FileFacts& facts) {
   if (file.chosen == Chosen::by_name && facts.content == Content::manifests) return false;
   if (has_template_ending(file.path)) return has_placeholders(file.path, file.text);
-  const bool is_own_file = facts.content == Content::config || facts.content == Content::overrides;
-  return (is_own_file || has_any_word(file.path, {"templates/"})) && has_template(file.text);
+  const bool is_tempo_file =
+      facts.content == Content::config || facts.content == Content::overrides;
+  return (is_tempo_file || has_any_word(file.path, {"templates/"})) && has_template(file.text);
 }
 
 }  // namespace
@@ -352,8 +368,8 @@ FileFacts extract_references(const std::string& file, Documents& documents) {
   add_corrections(documents.text(file).value_or(""), facts);
   for (const Object& object : read_objects(file, documents)) {
     add_object(object, documents, facts);
-    for (const GeneratedObject& made : read_generators(*object.tree, documents))
-      facts.declared.config_objects.push_back(read_config_object(made.object, documents));
+    for (const GeneratedObject& generated : read_generators(*object.tree, documents))
+      facts.declared.config_objects.push_back(read_config_object(generated.object, documents));
   }
   return facts;
 }
@@ -372,24 +388,25 @@ FileFacts examine_file(const FileText& file) {
     return script;
   }
   Documents documents;
-  const auto readable = replace_surrogate_escapes(file.text);
-  documents.add(name, readable ? *readable : file.text);
+  const auto sanitized_text = replace_surrogate_escapes(file.text);
+  documents.add(name, sanitized_text ? *sanitized_text : file.text);
   FileFacts facts = extract_references(name, documents);
   facts.is_named = file.chosen == Chosen::by_name;
   if (const Documents::Parsed& parsed = documents.parsed(name))
     add_documents(*parsed, file, facts);
   else
-    facts.content = content_of_unparsed(file, parsed.error());
+    facts.content = classify_unparsable_file(file, parsed.error());
   facts.references = find_addresses(name, documents);
-  // What guards or bypasses declared tokens need not mention Tempo.
+  // NetworkPolicies and Ingresses can protect or bypass the declared tokens without mentioning
+  // Tempo.
   if (has_any_word(file.text, {"tenantsByName", "access_policies", "tempo-admission.io/tenants"}))
     append(facts.linking_words, {"kind: NetworkPolicy", "kind: Ingress"});
   facts.has_variables = has_any_word(file.text, {"${"});
-  if (!is_filled_in(file, facts)) return facts;
-  const bool is_tempos =
-      facts.content > Content::manifests || has_tempo_lines(file.text, file.path);
+  if (!is_unrendered_template(file, facts)) return facts;
+  const bool is_tempo =
+      facts.content > Content::manifests || appears_to_configure_tempo(file.text, file.path);
   return {.file = name,
-          .content = is_tempos && may_hold_settings(file) ? Content::unrendered : Content::other};
+          .content = is_tempo && may_hold_settings(file) ? Content::unrendered : Content::other};
 }
 
 }  // namespace tempo_admission::discovery

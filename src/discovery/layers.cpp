@@ -28,31 +28,32 @@
 namespace tempo_admission::discovery {
 namespace {
 
-constexpr const char* encrypted = "encrypted with SOPS; check the decrypted file";
-// Keys of the charts and of their components below which nothing changes Tempo's settings.
+constexpr const char* sops_encrypted_reason = "encrypted with SOPS; check the decrypted file";
+// Keys of the charts and their components whose contents never affect Tempo's settings.
 constexpr std::string_view harmless_values =
     "ingress route resources persistence annotations podAnnotations labels podLabels nodeSelector "
     "tolerations affinity serviceAccount serviceMonitor env extraEnv extraEnvFrom service "
     "priorityClassName extraObjects";
 
-// Below these, a key of that name is a tenant or a setting.
-constexpr std::string_view keys_of_settings =
+// A key nested in one of these is a tenant or a setting, even if it is in `harmless_values`.
+constexpr std::string_view settings_keys =
     "per_tenant_overrides overrides global_overrides structuredConfig config storage receivers";
 
-bool is_harmless(std::span<const std::string_view> path) {
+bool is_harmless_value_path(std::span<const std::string_view> path) {
   for (const std::string_view key : path) {
-    if (is_listed(key, keys_of_settings)) return false;
+    if (is_listed(key, settings_keys)) return false;
     if (is_listed(key, harmless_values)) return true;
   }
   return false;
 }
 
-// As YAML. To --set, only these words and whole numbers are not strings, and "{a,b}" is a list.
-std::string typed_as_set(std::string_view text) {
+// Returns `text` as YAML, with the type that Helm's --set would infer. Only true, false, null and
+// whole numbers are not strings, and "{a,b}" is a list.
+std::string infer_set_value(std::string_view text) {
   if (text.starts_with('{') && text.ends_with('}') && !has_template(text)) {
     std::vector<std::string> items;
     for (const auto item : split(text.substr(1, text.size() - 2), ','))
-      items.push_back(typed_as_set(item));
+      items.push_back(infer_set_value(item));
     return '[' + joined(items) + ']';
   }
   const auto word = lower_case(text);
@@ -62,8 +63,8 @@ std::string typed_as_set(std::string_view text) {
   return is_number || is_one_of(word, {"true", "false", "null"}) ? word : quote_for_yaml(text);
 }
 
-// "{'a': {'b.c': VALUE}}" of "a.b\.c".
-std::string parameter_text(const Layer& layer, std::string_view value) {
+// Returns the YAML that a --set parameter stands for: "a.b\.c" gives "{'a': {'b.c': VALUE}}".
+std::string parameter_to_yaml(const Layer& layer, std::string_view value) {
   std::vector<std::string> keys(1);
   bool is_escaped = false;
   for (const char c : layer.parameter) {
@@ -78,17 +79,18 @@ std::string parameter_text(const Layer& layer, std::string_view value) {
   return text + std::string(value) + std::string(keys.size(), '}');
 }
 
-std::string typed(std::string_view text, Layer::Typing typing) {
+std::string to_typed_yaml(std::string_view text, Layer::Typing typing) {
   const bool has_quotes =
       text.size() > 1 && text.find_first_of("'\"") == 0 && text.back() == text.front();
   if (typing == Layer::Typing::infer_unless_quoted && has_quotes)
     return quote_for_yaml(text.substr(1, text.size() - 2));
-  return typing == Layer::Typing::string ? quote_for_yaml(text) : typed_as_set(text);
+  return typing == Layer::Typing::string ? quote_for_yaml(text) : infer_set_value(text);
 }
 
-// `type` is what typed() makes of the text.
-std::string set_flag(const std::string& name, std::string_view text, std::string_view type) {
-  const bool is_string = type.starts_with('"');
+// Returns a --set or --set-string flag. `typed_yaml` is the result of to_typed_yaml() for `text`.
+std::string format_set_flag(const std::string& name, std::string_view text,
+                            std::string_view typed_yaml) {
+  const bool is_string = typed_yaml.starts_with('"');
   std::string flag = (is_string ? "--set-string=" : "--set=") + name + '=';
   for (const char c : text) {
     if (c == '\\' || (is_string && (c == ',' || c == '{'))) flag += '\\';
@@ -97,8 +99,9 @@ std::string set_flag(const std::string& name, std::string_view text, std::string
   return flag;
 }
 
-// "spec.values"; the items of a list of layers have the path of the list.
-std::string path_of(const Address& address) {
+// Returns the keys of an address as a dotted path, such as "spec.values". A trailing list index is
+// dropped, so all layers in one list have the same path.
+std::string dotted_path_of(const Address& address) {
   std::vector<std::string_view> keys;
   for (const Address::Step& step : address.steps)
     if (!step.patch) keys.push_back(step.key);
@@ -125,29 +128,31 @@ class LayerReader {
     std::set<std::string> roots;
     for (const Layer& layer : release_.layers) {
       add_layer(layer);
-      if (layer.parameter.empty()) roots.insert(path_of(layer.address));
+      if (layer.parameter.empty()) roots.insert(dotted_path_of(layer.address));
     }
     helm::ReleaseValues& values = merged_.values;
     values.merged = helm::merge(std::move(layers_));
     if (roots.size() == 1 && !roots.begin()->empty()) values.root = *roots.begin() + '.';
-    merged_.is_enabled =
-        std::ranges::all_of(release_.conditions, [this](auto& one) { return holds(one); });
-    if (const Value* own = find_path(values.merged, release_.subchart)) note_unknown(*own, {});
+    merged_.is_enabled = std::ranges::all_of(
+        release_.conditions, [this](auto& condition) { return is_condition_met(condition); });
+    if (const Value* subchart_values = find_path(values.merged, release_.subchart))
+      add_gaps_for_unknown_variables(*subchart_values, {});
     return std::move(merged_);
   }
 
   [[nodiscard]] const std::vector<std::string>& flags() const { return flags_; }
 
  private:
-  // The first of its paths that has a boolean decides. Source: pkg/chartutil/dependencies.go.
-  [[nodiscard]] bool holds(std::string_view condition) const {
+  // The first path in the condition that holds a boolean decides. Source: Helm's
+  // pkg/chartutil/dependencies.go.
+  [[nodiscard]] bool is_condition_met(std::string_view condition) const {
     for (const auto path : split(condition, ','))
       if (const Value* value = find_path(merged_.values.merged, without_blanks_around(path)))
         if (const bool* is_on = std::get_if<bool>(&value->scalar)) return *is_on;
     return true;
   }
 
-  // `parameter` is the name of the one value that is missing, if only one is.
+  // If only one value is unknown, `parameter` is its name.
   void add_gap(Place place, std::string reason, std::string_view parameter = {}) {
     merged_.gaps.push_back({.place = std::move(place),
                             .reason = std::move(reason),
@@ -155,7 +160,7 @@ class LayerReader {
                                                                release_.subchart)});
   }
 
-  void add_unread_text(Place place, std::string reason) {
+  void add_unread_values_gap(Place place, std::string reason) {
     add_gap(std::move(place), std::move(reason));
     merged_.gaps.back().has_unread_settings = true;
   }
@@ -165,19 +170,21 @@ class LayerReader {
     const bool is_file = !layer.address.document && layer.address.steps.empty();
     merged_.values.is_secret |= layer.holder != Layer::Holder::plain && !layer.text;
     if (layer.text || (is_file && !layer.parameter.empty()))
-      return add_text(layer, layer.text.value_or(std::string(documents_.text(file).value_or(""))),
-                      documents_.position(file, std::max(layer.line, 1U)));
-    if (is_file && is_unread_template(layer))
-      return add_unread_text({file}, "is a template; render it first");
+      return add_text_layer(layer,
+                            layer.text.value_or(std::string(documents_.text(file).value_or(""))),
+                            documents_.position(file, std::max(layer.line, 1U)));
+    if (is_file && is_unsupported_template(layer))
+      return add_unread_values_gap({file}, "is a template; render it first");
     if (const Documents::Parsed& parsed = documents_.parsed(file); !parsed) {
       if (documents_.text(file)) merged_.failures.push_back(describe(file, parsed.error()));
-      return add_unread_text({file}, "its values cannot be read");
+      return add_unread_values_gap({file}, "its values cannot be read");
     }
     if (const Value* value = documents_.find(layer.address)) add_value(layer, *value);
   }
 
-  // The variables of Terraform's templates can be filled in, but no loop or condition is run.
-  bool is_unread_template(const Layer& layer) {
+  // Returns whether the layer's file is a template that cannot be evaluated here. Variables in
+  // Terraform's templates can be expanded, but loops and conditions cannot.
+  bool is_unsupported_template(const Layer& layer) {
     const std::string& file = layer.address.file;
     const auto text = documents_.text(file).value_or("");
     if (!layer.variables || !layer.variables->has_braces) return is_template_file(file, documents_);
@@ -187,69 +194,72 @@ class LayerReader {
 
   void add_value(const Layer& layer, const Value& value) {
     const Place place = documents_.place(value);
-    const std::string written(value.source ? value.source.text() : "");
-    if (written.starts_with("ENC[") || find_path(value, "sops.mac") != nullptr)
-      return add_gap(place, encrypted, layer.parameter);
-    if (value.kind == NodeKind::scalar) return add_scalar(layer, value, written);
+    const std::string raw_text(value.source ? value.source.text() : "");
+    if (raw_text.starts_with("ENC[") || find_path(value, "sops.mac") != nullptr)
+      return add_gap(place, sops_encrypted_reason, layer.parameter);
+    if (value.kind == NodeKind::scalar) return add_scalar(layer, value, raw_text);
     if (!layer.parameter.empty())
       return add_gap(place, "a list as a parameter is not followed", layer.parameter);
     add_mapping(layer, value,
                 !layer.address.steps.empty() && layer.variables && layer.variables->drops_quotes);
   }
 
-  void add_scalar(const Layer& layer, const Value& value, const std::string& written) {
+  void add_scalar(const Layer& layer, const Value& value, const std::string& raw_text) {
     const bool is_packed = layer.holder == Layer::Holder::packed_secret;
     if (!layer.parameter.empty())
-      return add_text(layer, is_packed ? decode_base64(written).value_or("") : written,
-                      documents_.position(value));
+      return add_text_layer(layer, is_packed ? decode_base64(raw_text).value_or("") : raw_text,
+                            documents_.position(value));
     if (!std::holds_alternative<std::string>(value.scalar)) return;
     const Documents::Parsed& inner =
-        documents_.inside(value, is_packed ? Packing::base64 : Packing::none);
+        documents_.parse_embedded(value, is_packed ? Packing::base64 : Packing::none);
     if (inner && !inner->empty()) return add_mapping(layer, inner->back(), false);
-    if (!inner) refuse_string(layer, written, documents_.place(value), inner.error());
+    if (!inner) report_unparsable_values(layer, raw_text, documents_.place(value), inner.error());
   }
 
-  // Values of other charts are nobody's business here.
-  void refuse_string(const Layer& layer, std::string_view text, const Place& place,
-                     Diagnostic why) {
+  // Reports a string that should hold values but is not valid YAML. The string is ignored if it
+  // appears to belong to an unrelated chart.
+  void report_unparsable_values(const Layer& layer, std::string_view text, const Place& place,
+                                Diagnostic parse_error) {
     const bool is_secret = layer.holder != Layer::Holder::plain;
     if (!installs_tempo(release_.chart.name) && !is_secret && !has_any_word(text, {"overrides"}))
       return;
     const bool is_template =
         has_template(text) || (layer.variables && !expand(text, *layer.variables).unknown.empty());
-    add_unread_text(place,
-                    is_template ? "is a template; render it first" : "its values cannot be read");
+    add_unread_values_gap(
+        place, is_template ? "is a template; render it first" : "its values cannot be read");
     if (is_template) return;
-    const Place at = documents_.place(why.position);
-    why.position.line = at.line;
-    why.message = "the values in " + in_quotes(path_of(layer.address)) + " cannot be read" +
-                  (is_secret ? "" : ": " + why.message);
-    merged_.failures.push_back(describe(at.file, why));
+    const Place error_place = documents_.place(parse_error.position);
+    parse_error.position.line = error_place.line;
+    parse_error.message = "the values in " + in_quotes(dotted_path_of(layer.address)) +
+                          " cannot be read" + (is_secret ? "" : ": " + parse_error.message);
+    merged_.failures.push_back(describe(error_place.file, parse_error));
   }
 
-  void add_text(const Layer& layer, const std::string& text, Position start) {
+  void add_text_layer(const Layer& layer, const std::string& text, Position start) {
     if (layer.parameter.empty()) {
       const Value value = texts_.read_made(text, start);
       if (value.kind != NodeKind::mapping)
-        add_unread_text(documents_.place(start), "its values cannot be read");
+        add_unread_values_gap(documents_.place(start), "its values cannot be read");
       return add_mapping(layer, value, false);
     }
-    const auto value = filled(text, layer);
-    const auto type = typed(value, layer.typing);
-    // Other users of the machine can read a program's arguments.
+    const auto value = expand_variables(text, layer);
+    const auto typed_yaml = to_typed_yaml(value, layer.typing);
+    // Secrets are never passed as flags, because other users of the machine can read a program's
+    // arguments.
     const bool is_flag =
         layer.holder == Layer::Holder::plain && layer.typing != Layer::Typing::infer_unless_quoted;
     std::erase_if(flags_,
                   [&](auto& flag) { return has_any_word(flag, {'=' + layer.parameter + '='}); });
-    if (is_flag) flags_.push_back(set_flag(layer.parameter, value, type));
-    // An item of a list ("a[0].b") is not a layer: it changes the list that is there.
+    if (is_flag) flags_.push_back(format_set_flag(layer.parameter, value, typed_yaml));
+    // A parameter for a list item ("a[0].b") cannot be a layer, because it modifies the existing
+    // list.
     const auto name = layer.parameter.substr(0, layer.parameter.find('['));
     if (name == layer.parameter)
-      return layers_.push_back(texts_.read_parameter(parameter_text(layer, type), start));
-    if (is_harmless(names_in_path(name))) return;
+      return layers_.push_back(texts_.read_parameter(parameter_to_yaml(layer, typed_yaml), start));
+    if (is_harmless_value_path(names_in_path(name))) return;
     add_gap(documents_.place(start),
             "an item of a list, as in " + in_quotes(name + "[0]") + ", is not followed", name);
-    if (is_flag && unknown_.empty()) merged_.gaps.back().resolvable_by = Renderer::helm;
+    if (is_flag && unknown_variables_.empty()) merged_.gaps.back().resolvable_by = Renderer::helm;
   }
 
   void add_mapping(const Layer& layer, Value mapping, bool drops_quotes) {
@@ -257,30 +267,32 @@ class LayerReader {
     if (!merged_.values.ignored_document)
       merged_.values.ignored_document = texts_.ignored_document(mapping);
     if (mentions(mapping, {"ENC[AES"}))
-      merged_.gaps.push_back({documents_.place(mapping), encrypted, GapKind::variable, "ENC["});
-    if (layer.variables) fill(mapping, layer, drops_quotes);
+      merged_.gaps.push_back(
+          {documents_.place(mapping), sops_encrypted_reason, GapKind::variable, "ENC["});
+    if (layer.variables) expand_variables_in_tree(mapping, layer, drops_quotes);
     if (!layer.is_patch) return layers_.push_back(std::move(mapping));
-    const Value lower = helm::merge(std::exchange(layers_, {}));
-    layers_.push_back(apply_patch(lower, mapping).value_or(mapping));
+    const Value earlier_layers = helm::merge(std::exchange(layers_, {}));
+    layers_.push_back(apply_patch(earlier_layers, mapping).value_or(mapping));
   }
 
-  std::string filled(std::string_view text, const Layer& layer) {
+  std::string expand_variables(std::string_view text, const Layer& layer) {
     if (!layer.variables) return std::string(text);
     Expanded result = expand(text, *layer.variables);
-    unknown_.insert(result.unknown.begin(), result.unknown.end());
+    unknown_variables_.insert(result.unknown.begin(), result.unknown.end());
     return std::move(result.text);
   }
 
-  // The tool replaces text, so a value without quotes gets the type of what it then says.
-  void fill(Value& value, const Layer& layer, bool drops_quotes) {
-    for (Value& item : value.items) fill(item, layer, drops_quotes);
+  // Expands the variables in all keys and strings of `value`. The tool substitutes text, so an
+  // unquoted value takes the YAML type of the result.
+  void expand_variables_in_tree(Value& value, const Layer& layer, bool drops_quotes) {
+    for (Value& item : value.items) expand_variables_in_tree(item, layer, drops_quotes);
     for (Member& member : value.members) {
-      member.key = filled(member.key, layer);
-      fill(member.value, layer, drops_quotes);
+      member.key = expand_variables(member.key, layer);
+      expand_variables_in_tree(member.value, layer, drops_quotes);
     }
     auto* text = std::get_if<std::string>(&value.scalar);
     if (text == nullptr) return;
-    const auto result = filled(*text, layer);
+    const auto result = expand_variables(*text, layer);
     if (result == *text) return;
     *text = result;
     const auto style = value.source.style();
@@ -292,24 +304,25 @@ class LayerReader {
       value.scalar = retyped.members[0].value.scalar;
   }
 
-  // Only a variable that is still there after the merge, and may change a setting, leaves a gap.
-  void note_unknown(const Value& value, std::string_view key) {
-    if (unknown_.empty() || is_harmless(path_)) return;
+  // Adds a gap for each unknown variable that is still present after the merge and may affect a
+  // setting.
+  void add_gaps_for_unknown_variables(const Value& value, std::string_view key) {
+    if (unknown_variables_.empty() || is_harmless_value_path(path_)) return;
     const auto* text = std::get_if<std::string>(&value.scalar);
-    const Variables any{.has_braces = true,
-                        .has_parentheses = true,
-                        .has_bare_names = true,
-                        .marks = {"{{", "ref+"}};
+    const Variables all_syntaxes{.has_braces = true,
+                                 .has_parentheses = true,
+                                 .has_bare_names = true,
+                                 .template_markers = {"{{", "ref+"}};
     for (const std::string& variable :
-         expand(std::string(key) + ' ' + (text ? *text : ""), any).unknown) {
-      if (!unknown_.contains(variable)) continue;
+         expand(std::string(key) + ' ' + (text ? *text : ""), all_syntaxes).unknown) {
+      if (!unknown_variables_.contains(variable)) continue;
       Gap& gap = merged_.gaps.emplace_back(variable_gap(documents_.place(value), variable));
       if (key.find(variable) == std::string_view::npos) gap.only_value = joined(path_, ".");
-      if (key == "tag") gap.kind = GapKind::patch;  // it decides which Tempo runs
+      if (key == "tag") gap.kind = GapKind::patch;  // the tag selects the Tempo version
     }
-    for (const Value& item : value.items) note_unknown(item, {});
+    for (const Value& item : value.items) add_gaps_for_unknown_variables(item, {});
     for (const Member& member : value.members) {
-      note_unknown(member.value, path_.emplace_back(member.key));
+      add_gaps_for_unknown_variables(member.value, path_.emplace_back(member.key));
       path_.pop_back();
     }
   }
@@ -320,8 +333,8 @@ class LayerReader {
   MergedValues merged_;
   std::vector<Value> layers_;
   std::vector<std::string> flags_;
-  std::vector<std::string_view> path_;  // of the value that note_unknown() is at
-  std::set<std::string> unknown_;       // variables, as they are written
+  std::vector<std::string_view> path_;  // the current path while searching for unknown variables
+  std::set<std::string> unknown_variables_;  // as spelled in the values, such as "${NAME}"
 };
 
 }  // namespace

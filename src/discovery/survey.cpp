@@ -41,36 +41,39 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// What kustomize makes a ConfigMap or Secret of, by file.
-std::map<std::string, const Entry*> generated_files(const Repository& repository) {
+// Maps each file from which kustomize generates a ConfigMap or Secret to the generated entry.
+std::map<std::string, const Entry*> generator_entries_by_file(const Repository& repository) {
   std::map<std::string, const Entry*> files;
   for (const FileFacts& facts : repository.facts)
-    for (const ConfigObject& store : facts.declared.config_objects)
-      for (const Entry& entry : store.entries) files[repository.source_of(entry)] = &entry;
+    for (const ConfigObject& config_object : facts.declared.config_objects)
+      for (const Entry& entry : config_object.entries)
+        files[repository.source_file_of(entry)] = &entry;
   return files;
 }
 
-// Nothing says how Tempo reads it, so whoever writes variables is assumed to expand them.
-Installation lone_installation(const FileFacts& facts, const Entry* generated) {
+// Builds an installation for a file that nothing refers to. Tempo's flags are unknown, so variables
+// in the file are assumed to be expanded.
+Installation build_standalone_installation(const FileFacts& facts, const Entry* generated) {
   const bool is_secret = generated != nullptr && generated->layer.holder != Layer::Holder::plain;
-  Installation alone{.place = {facts.file}, .name = std::string(name_of(facts.file))};
+  Installation installation{.place = {facts.file}, .name = std::string(name_of(facts.file))};
   if (facts.content == Content::values) {
-    alone.tool = Tool::values;
-    alone.release.emplace().layers = {
+    installation.tool = Tool::values;
+    installation.release.emplace().layers = {
         {.address = {facts.file},
          .holder = is_secret ? Layer::Holder::secret : Layer::Holder::plain}};
-    return alone;
+    return installation;
   }
-  alone.tool = facts.content == Content::config ? Tool::config : Tool::overrides;
-  alone.files = {{.kind = facts.content, .file = facts.file, .is_secret = is_secret}};
-  alone.files.back().is_config_map = generated != nullptr && !is_secret;
-  if (generated != nullptr && generated->written.is_labelled_tempo)
-    alone.files.back().version_label = generated->written.version_label;
-  alone.has_variables = facts.has_variables;
-  return alone;
+  installation.tool = facts.content == Content::config ? Tool::config : Tool::overrides;
+  installation.files = {{.kind = facts.content, .file = facts.file, .is_secret = is_secret}};
+  installation.files.back().is_config_map = generated != nullptr && !is_secret;
+  if (generated != nullptr && generated->tempo_file.is_labelled_tempo)
+    installation.files.back().version_label = generated->tempo_file.version_label;
+  installation.has_variables = facts.has_variables;
+  return installation;
 }
 
-// Values in a chart that is not Tempo's mean what its templates make of them.
+// Returns whether the file holds values for a local chart that is not one of Tempo's. The meaning
+// of such values depends on that chart's templates.
 bool is_for_other_chart(const FileFacts& facts, const Repository& repository) {
   const bool may_be_values = facts.content == Content::values || facts.may_be_values;
   return may_be_values && facts.corrections.empty() &&
@@ -81,94 +84,105 @@ Gap template_gap(const std::string& file) {
   return {.place = {file}, .reason = "is a template; render it first", .kind = GapKind::file};
 }
 
-// Those that show by themselves that they are Tempo's are among the lone files.
-void add_templates_of_releases(const Repository& repository, std::vector<Gap>& unread) {
+// Adds a gap for each chart template that renders a Tempo release. Skips the templates that were
+// already recognized as Tempo's, because add_standalone_files() reports those.
+void add_gaps_for_release_templates(const Repository& repository, std::vector<Gap>& unread_files) {
   for (const std::string& file : find_release_templates(repository))
     if (repository.facts_of(file).content != Content::unrendered)
-      unread.push_back(template_gap(file));
+      unread_files.push_back(template_gap(file));
 }
 
-// Deeper keys are often those of free maps, such as labels.
-bool sets_only_keys_of(const yaml::Value& defaults, const yaml::Value& values, int depth = 2) {
+// Returns whether every key in `values` also exists in `defaults`. Compares only `depth` levels,
+// because deeper keys often belong to free-form maps such as labels.
+bool sets_only_known_keys(const yaml::Value& defaults, const yaml::Value& values, int depth = 2) {
   return depth == 0 || std::ranges::all_of(values.members, [&](const yaml::Member& member) {
-           const yaml::Value* known = find_member(defaults, member.key);
-           return known != nullptr &&
-                  (known->members.empty() || sets_only_keys_of(*known, member.value, depth - 1));
+           const yaml::Value* default_value = find_member(defaults, member.key);
+           return default_value != nullptr &&
+                  (default_value->members.empty() ||
+                   sets_only_known_keys(*default_value, member.value, depth - 1));
          });
 }
 
-bool matches_local_chart(const Gap& unread, const std::string& file, Repository& repository) {
-  if (!unread.is_of_unknown_chart) return false;
-  const std::string of_chart =
-      repository.find_first_file(directory_of(unread.place.file), {"values.yaml"});
-  const yaml::Value* defaults =
-      of_chart.empty() || of_chart == file ? nullptr : repository.documents.find({of_chart});
+bool matches_local_chart(const Gap& gap, const std::string& file, Repository& repository) {
+  if (!gap.is_of_unknown_chart) return false;
+  const std::string defaults_file =
+      repository.find_first_file(directory_of(gap.place.file), {"values.yaml"});
+  const yaml::Value* defaults = defaults_file.empty() || defaults_file == file
+                                    ? nullptr
+                                    : repository.documents.find({defaults_file});
   const yaml::Value* values = repository.documents.find({file});
-  return defaults != nullptr && values != nullptr && sets_only_keys_of(*defaults, *values);
+  return defaults != nullptr && values != nullptr && sets_only_known_keys(*defaults, *values);
 }
 
-// Values that nothing refers to may be for a chart of the repository's own, or a template may name
-// them among others.
-void doubt_lone_values(std::span<const Gap> unread, Repository& repository, Installation& lone) {
-  const auto user = std::ranges::find_if(unread, [&](const Gap& gap) {
+// Adds a gap to a standalone values file that may be used after all: by a local chart with unknown
+// templates, or by an unreadable file that mentions the values file's name.
+void add_gap_if_possibly_used(std::span<const Gap> unread_files, Repository& repository,
+                              Installation& installation) {
+  const auto possible_user = std::ranges::find_if(unread_files, [&](const Gap& gap) {
     return gap.is_of_unknown_chart ||
-           has_any_word(repository.documents.text(gap.place.file).value_or(""), {lone.name});
+           has_any_word(repository.documents.text(gap.place.file).value_or(""),
+                        {installation.name});
   });
-  if (user == unread.end()) return;
-  lone.gaps.push_back(
-      {.place = lone.place,
-       .reason = "no Helm release refers to this file; it may be used with " + user->place.file,
-       .kind = user->is_of_unknown_chart ? GapKind::patch : GapKind::values,
-       .matches_local_chart = std::ranges::any_of(unread, [&](const Gap& gap) {
-         return matches_local_chart(gap, lone.place.file, repository);
+  if (possible_user == unread_files.end()) return;
+  installation.gaps.push_back(
+      {.place = installation.place,
+       .reason =
+           "no Helm release refers to this file; it may be used with " + possible_user->place.file,
+       .kind = possible_user->is_of_unknown_chart ? GapKind::patch : GapKind::values,
+       .matches_local_chart = std::ranges::any_of(unread_files, [&](const Gap& gap) {
+         return matches_local_chart(gap, installation.place.file, repository);
        })});
 }
 
-// A declaration that kustomize makes a ConfigMap of is not the values of a chart.
-bool is_declaration(const FileFacts& facts, const Entry* generated) {
+// Returns whether the file holds declared tenants from which kustomize generates a ConfigMap. Such
+// a file looks like Helm values, but is not.
+bool is_tenant_declaration(const FileFacts& facts, const Entry* generated) {
   return generated != nullptr && generated->key == "tenants.yaml" &&
          facts.content == Content::values;
 }
 
-void add_lone_files(const Repository& repository, const std::set<std::string>& used,
-                    std::vector<InstallationDraft>& found, std::vector<Gap>& unread) {
-  const auto generated = generated_files(repository);
+void add_standalone_files(const Repository& repository, const std::set<std::string>& used_files,
+                          std::vector<InstallationDraft>& drafts, std::vector<Gap>& unread_files) {
+  const auto generated = generator_entries_by_file(repository);
   for (const FileFacts& facts : repository.facts) {
     const Content kind = facts.content;
-    if (kind <= Content::manifests || used.contains(facts.file)) continue;
-    const auto made = generated.find(facts.file);
-    const Entry* entry = made == generated.end() ? nullptr : made->second;
-    if (is_declaration(facts, entry) || is_in_vendored_chart(facts.file, repository)) continue;
+    if (kind <= Content::manifests || used_files.contains(facts.file)) continue;
+    const auto found = generated.find(facts.file);
+    const Entry* entry = found == generated.end() ? nullptr : found->second;
+    if (is_tenant_declaration(facts, entry) || is_in_vendored_chart(facts.file, repository))
+      continue;
     if (kind == Content::unrendered)
-      unread.push_back(template_gap(facts.file));
+      unread_files.push_back(template_gap(facts.file));
     else if (kind == Content::unreadable)
-      unread.push_back(
+      unread_files.push_back(
           {.place = {facts.file}, .reason = "is not valid YAML", .kind = GapKind::file});
     else if (is_for_other_chart(facts, repository))
-      unread.push_back(unknown_chart_gap({facts.file}));
+      unread_files.push_back(unknown_chart_gap({facts.file}));
     else
-      found.push_back({.installation = lone_installation(facts, entry)});
+      drafts.push_back({.installation = build_standalone_installation(facts, entry)});
   }
 }
 
-// The files that Tempo's releases are made of, and the declarations of tenants.
-std::set<std::string> files_taken_by(const std::vector<InstallationDraft>& found,
-                                     const Repository& repository) {
+// Returns the files that are already accounted for: those of Tempo's releases, tenant declarations,
+// and files with a `Correction` comment.
+std::set<std::string> collect_accounted_files(const std::vector<InstallationDraft>& drafts,
+                                              const Repository& repository) {
   std::set<std::string> files;
-  for (const InstallationDraft& one : found) {
-    if (!one.is_tempos || !one.installation.release) continue;
-    files.insert(one.installation.place.file);
-    if (one.installation.recipe) files.insert(one.installation.recipe->place.file);
-    for (std::string& file : files_of(*one.installation.release)) files.insert(std::move(file));
+  for (const InstallationDraft& draft : drafts) {
+    if (!draft.is_tempo || !draft.installation.release) continue;
+    files.insert(draft.installation.place.file);
+    if (draft.installation.recipe) files.insert(draft.installation.recipe->place.file);
+    for (std::string& file : files_of(*draft.installation.release)) files.insert(std::move(file));
   }
-  for (const auto& [file, entry] : generated_files(repository))
-    if (is_declaration(repository.facts_of(file), entry)) files.insert(file);
+  for (const auto& [file, entry] : generator_entries_by_file(repository))
+    if (is_tenant_declaration(repository.facts_of(file), entry)) files.insert(file);
   for (const FileFacts& facts : repository.facts)
     if (!facts.corrections.empty()) files.insert(facts.file);
   return files;
 }
 
-// `names` has those of the sources of Tempo's charts.
+// Adds the names through which other files may refer to the release or supply its values. `names`
+// must already contain the names of the sources of Tempo's charts.
 void add_linking_names(const ReleaseReference& release, std::set<std::string_view>& names) {
   const auto directory = directory_of(release.origin.place.file);
   if (release.is_chart)
@@ -182,7 +196,7 @@ void add_linking_names(const ReleaseReference& release, std::set<std::string_vie
       names.insert(name_of(object.substr(0, object.size() - 1)));
 }
 
-void add_names_of_stores(const Container& container, std::set<std::string_view>& names) {
+void add_config_object_names(const Container& container, std::set<std::string_view>& names) {
   for (const Mount& mount : container.reader.mounts)
     if (!mount.object.starts_with("Volume/")) names.insert(name_of(mount.object));
   for (const helm::DeclaredVariable& variable : container.variables)
@@ -197,8 +211,10 @@ bool has_kind(const std::vector<Value>& documents, Words kinds) {
   });
 }
 
-// Empty if the file can be values, or can come with a release, as its Namespace does.
-std::string why_not_values(const std::vector<Value>& documents, bool is_last_chance) {
+// Returns why the file cannot be used as values, as a suffix for the file's name. Returns an empty
+// string for values, and for a manifest that may accompany a release, such as its Namespace. If
+// `is_last_chance`, no other file has values, so any manifest is an error.
+std::string explain_why_not_values(const std::vector<Value>& documents, bool is_last_chance) {
   const Value& last = documents.back();
   if (is_object(last))
     return is_last_chance || has_kind(documents, {"ConfigMap", "Service"})
@@ -210,15 +226,17 @@ std::string why_not_values(const std::vector<Value>& documents, bool is_last_cha
                                                          : ":1:1: Helm values must be a mapping";
 }
 
-// The files that no release has `used` are the layers of one more.
-std::vector<Layer> other_layers(std::span<const std::string> files,
-                                const std::set<std::string>& used, Documents& documents,
-                                std::vector<std::string>& failures) {
+// Returns a layer for each file that is not in `used_files`. Adds a message to `failures` for each
+// file that cannot be used as values.
+std::vector<Layer> build_layers_from_unused_files(std::span<const std::string> files,
+                                                  const std::set<std::string>& used_files,
+                                                  Documents& documents,
+                                                  std::vector<std::string>& failures) {
   std::vector<Layer> layers;
-  bool has_values = !used.empty();
+  bool has_values = !used_files.empty();
   for (const std::string& file : files) {
     const Documents::Parsed& parsed = documents.parsed(file);
-    if (used.contains(file)) continue;
+    if (used_files.contains(file)) continue;
     if (is_template_file(file, documents)) {
       layers.push_back({.address = {file}});
     } else if (!parsed) {
@@ -226,10 +244,10 @@ std::vector<Layer> other_layers(std::span<const std::string> files,
     } else if (has_kind(*parsed, {"Application", "ApplicationSet", "HelmRelease", "HelmChart",
                                   "HelmChartConfig", "TempoStack", "TempoMonolithic"})) {
       has_values = true;
-    } else if (const auto why =
-                   why_not_values(*parsed, !has_values && layers.empty() && &file == &files.back());
-               !why.empty()) {
-      failures.push_back(file + why);
+    } else if (const auto reason = explain_why_not_values(
+                   *parsed, !has_values && layers.empty() && &file == &files.back());
+               !reason.empty()) {
+      failures.push_back(file + reason);
     } else if (!is_object(parsed->back())) {
       layers.push_back({.address = {file}});
     }
@@ -244,37 +262,39 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
   Documents documents(std::move(read));
   Repository repository(facts, std::move(files), documents);
   const Scopes scopes(repository);
-  std::set<std::string> used;
-  std::vector<InstallationDraft> found = find_release_installations(scopes, repository, used);
-  for (InstallationDraft& one : found) {
-    add_config_object_fingerprints(one, scopes, repository);
-    if (one.is_tempos) record_stray_values(one.installation, repository);
+  std::set<std::string> used_files;
+  std::vector<InstallationDraft> drafts =
+      find_release_installations(scopes, repository, used_files);
+  for (InstallationDraft& draft : drafts) {
+    add_config_object_fingerprints(draft, scopes, repository);
+    if (draft.is_tempo) record_stray_values(draft.installation, repository);
   }
 
-  add_user_written_services(found, scopes);
-  append(found, find_container_installations(scopes, repository, used));
-  scopes.for_each(&Declarations::resources, [&](auto& one, auto& scope) {
-    add_config_object_fingerprints(found.emplace_back(InstallationDraft{one, &scope}), scopes,
+  add_user_written_services(drafts, scopes);
+  append(drafts, find_container_installations(scopes, repository, used_files));
+  scopes.for_each(&Declarations::resources, [&](auto& resource, auto& scope) {
+    add_config_object_fingerprints(drafts.emplace_back(InstallationDraft{resource, &scope}), scopes,
                                    repository);
   });
   Survey result;
-  add_lone_files(repository, used, found, result.unread);
-  pair_unmounted_files(found, documents);
-  add_templates_of_releases(repository, result.unread);
-  for (InstallationDraft& one : found)
-    if (one.scope == nullptr && one.installation.release &&
-        repository.facts_of(one.installation.place.file).corrections.empty())
-      doubt_lone_values(result.unread, repository, one.installation);
-  mark_standalone_values_files(found, repository);
-  append(result.unread, scopes.unfollowed());
-  auto taken = files_taken_by(found, repository);
+  add_standalone_files(repository, used_files, drafts, result.unread);
+  pair_unmounted_files(drafts, documents);
+  add_gaps_for_release_templates(repository, result.unread);
+  for (InstallationDraft& draft : drafts)
+    if (draft.scope == nullptr && draft.installation.release &&
+        repository.facts_of(draft.installation.place.file).corrections.empty())
+      add_gap_if_possibly_used(result.unread, repository, draft.installation);
+  mark_standalone_values_files(drafts, repository);
+  append(result.unread, scopes.incomplete_build_gaps());
+  auto accounted_files = collect_accounted_files(drafts, repository);
   if (rendering == Rendering::on)
-    finish_survey_with_renders(std::move(found), scopes, namespace_name, repository, result);
+    finish_survey_with_renders(std::move(drafts), scopes, namespace_name, repository, result);
   else
-    finish_survey(std::move(found), scopes, repository, result);
+    finish_survey(std::move(drafts), scopes, repository, result);
   add_mounted_limits(result.installations, documents);
   add_provisioning(result.installations, scopes, documents);
-  add_gaps_for_leftover_files(result.installations, std::move(taken), repository, result.unread);
+  add_gaps_for_leftover_files(result.installations, std::move(accounted_files), repository,
+                              result.unread);
   result.wanted = repository.names.missing_hidden_paths();
   return result;
 }
@@ -291,7 +311,7 @@ std::vector<std::string> linking_names(std::span<const FileFacts> facts) {
     for (const Installation& resource : file.declared.resources)
       names.insert(name_of(resource.storage_secret));
     for (const Container& container : file.declared.containers)
-      if (container.is_clearly_tempo) add_names_of_stores(container, names);
+      if (container.is_clearly_tempo) add_config_object_names(container, names);
   }
   std::erase_if(names, [](std::string_view name) { return name.empty() || says_tempo(name); });
   return {names.begin(), names.end()};
@@ -303,33 +323,37 @@ ValuesSurvey survey_values(std::span<const std::string> files, Documents& docume
     facts.push_back(extract_references(file, documents));
   Repository repository(facts, {files.begin(), files.end()}, documents);
   const Scopes scopes(repository);
-  std::set<std::string> used;
-  std::vector<InstallationDraft> found = find_release_installations(scopes, repository, used);
-  // Values may have anything, also what looks like a release of another chart.
-  std::erase_if(found, [&](const InstallationDraft& one) {
-    const Value* last = documents.find({one.installation.place.file});
-    return !one.is_tempos && last != nullptr && !is_object(*last);
+  std::set<std::string> used_files;
+  std::vector<InstallationDraft> drafts =
+      find_release_installations(scopes, repository, used_files);
+  // A values file may contain anything, including a block that looks like a release of another
+  // chart.
+  std::erase_if(drafts, [&](const InstallationDraft& draft) {
+    const Value* last = documents.find({draft.installation.place.file});
+    return !draft.is_tempo && last != nullptr && !is_object(*last);
   });
-  used = scopes.built_files();
-  for (InstallationDraft& one : found) {
-    one.installation.needs_rendering = false;
-    if (!std::exchange(one.is_tempos, true)) one.installation.gaps.clear();
-    used.insert(one.installation.place.file);
-    for (const Layer& layer : one.installation.release->layers)
-      if (documents.parsed(layer.address.file)) used.insert(layer.address.file);
+  used_files = scopes.built_files();
+  for (InstallationDraft& draft : drafts) {
+    draft.installation.needs_rendering = false;
+    if (!std::exchange(draft.is_tempo, true)) draft.installation.gaps.clear();
+    used_files.insert(draft.installation.place.file);
+    for (const Layer& layer : draft.installation.release->layers)
+      if (documents.parsed(layer.address.file)) used_files.insert(layer.address.file);
   }
-  ValuesSurvey named;
-  if (auto layers = other_layers(files, used, documents, named.failures); !layers.empty()) {
-    InstallationDraft others{
+  ValuesSurvey result;
+  if (auto layers = build_layers_from_unused_files(files, used_files, documents, result.failures);
+      !layers.empty()) {
+    InstallationDraft plain_values{
         {.place = {layers.front().address.file}, .tool = Tool::values, .release = Release()}};
-    others.installation.release->layers = std::move(layers);
-    found.insert(found.begin(), std::move(others));
+    plain_values.installation.release->layers = std::move(layers);
+    drafts.insert(drafts.begin(), std::move(plain_values));
   }
-  std::vector<Gap> unread;
-  finalize_drafts(found, repository, unread);
-  for (InstallationDraft& one : found) named.installations.push_back(std::move(one.installation));
-  add_mounted_limits(named.installations, documents);
-  return named;
+  std::vector<Gap> unread_files;
+  finalize_drafts(drafts, repository, unread_files);
+  for (InstallationDraft& draft : drafts)
+    result.installations.push_back(std::move(draft.installation));
+  add_mounted_limits(result.installations, documents);
+  return result;
 }
 
 }  // namespace tempo_admission::discovery

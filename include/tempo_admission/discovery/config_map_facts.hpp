@@ -1,4 +1,4 @@
-// The facts of a ConfigMap that comes from the API server and not from a file.
+// Builds the `FileFacts` of a ConfigMap that comes from the API server instead of a file.
 #pragma once
 
 #include <string>
@@ -9,8 +9,8 @@
 
 namespace tempo_admission::discovery {
 
-// What a survey needs to follow mounts into a ConfigMap that is decoded already. It stands at
-// `place`.
+// Returns the facts that survey() needs to follow volume mounts into an already decoded ConfigMap.
+// `place` is used as the location of the ConfigMap and of all its keys.
 [[nodiscard]] FileFacts facts_of_config_map(const Place& place, const std::string& name,
                                             const kube::Object& config_map);
 

@@ -1,5 +1,5 @@
-// The YAML documents of some files, each parsed once and only when it is asked for. Knows where a
-// value is written, and nothing of what it means. Not thread-safe.
+// A cache of YAML files, each of which is parsed once, on first use. It tracks the location of
+// every value, but does not interpret values. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -25,39 +25,42 @@ namespace tempo_admission::discovery {
 // Returns the text of a file in UTF-8, or nullopt if it cannot be read.
 using ReadFile = std::function<std::optional<std::string>(const std::string& file)>;
 
-// Positions are those in the text that all files form one after the other. Values and texts stay
-// valid as long as this lives.
+// A `Position` counts lines as if all files were concatenated, so it also identifies the file. The
+// returned values and strings stay valid as long as this object lives.
 class Documents {
  public:
   using Parsed = Result<std::vector<yaml::Value>, Diagnostic>;
 
-  // `read` is asked for the files that were not added.
+  // `read` is called to load any file that was not passed to add().
   explicit Documents(ReadFile read = {}) : read_(std::move(read)) {}
 
-  // Others that read the same files, and can be forgotten on their own.
+  // Returns a new, empty cache that uses the same read function. Use it for files that should not
+  // stay in memory.
   [[nodiscard]] Documents with_empty_cache() const { return Documents(read_); }
 
-  // Frees all texts and values, which are read again when they are needed. Does nothing if a file
-  // was added, because that cannot be read again.
+  // Frees all file contents and values; they are read again on demand. Does nothing if a file was
+  // passed to add(), because such a file cannot be read again.
   void clear_cache();
 
-  // The text must outlive this.
+  // Adds a file whose contents are already in memory. `text` must outlive this object.
   void add(const std::string& file, std::string_view text, std::uint32_t lines_before = 0);
 
   [[nodiscard]] std::optional<std::string_view> text(const std::string& file);
-  // As helm::Texts::read() returns them.
+  // Returns the file's YAML documents as helm::Texts::read() parses them, or the error.
   [[nodiscard]] const Parsed& parsed(const std::string& file);
-  // The same for a string that holds documents.
-  [[nodiscard]] const Parsed& inside(const yaml::Value& string,
-                                     helm::Packing packing = helm::Packing::none);
-  // Null if there is no such value, or if a patch on the way cannot be applied.
+  // Parses the YAML documents that are embedded in a string value, such as a ConfigMap's key.
+  [[nodiscard]] const Parsed& parse_embedded(const yaml::Value& string,
+                                             helm::Packing packing = helm::Packing::none);
+  // Returns the value at `address`. Returns null if there is no such value, or if one of the
+  // patches in the address cannot be applied.
   [[nodiscard]] const yaml::Value* find(const Address& address);
-  // What find() returns for the whole file, or else a null value.
+  // Returns the root of the file's last document, or a YAML null if the file cannot be parsed.
   [[nodiscard]] const yaml::Value& root_value_of(const std::string& file);
-  // Null if the patch cannot be applied.
-  [[nodiscard]] const yaml::Value* patched(const yaml::Value& object, const yaml::Value& patch);
-  [[nodiscard]] const yaml::Value& keep(yaml::Value value) {
-    return made_.emplace_back(std::move(value));
+  // Returns a copy of `object` with the patch applied, or null if the patch cannot be applied.
+  [[nodiscard]] const yaml::Value* patched_value(const yaml::Value& object,
+                                                 const yaml::Value& patch);
+  [[nodiscard]] const yaml::Value& keep_alive(yaml::Value value) {
+    return owned_values_.emplace_back(std::move(value));
   }
 
   [[nodiscard]] Position position(const std::string& file, std::uint32_t line);
@@ -73,17 +76,17 @@ class Documents {
     std::uint32_t lines_before = 0;
     std::optional<Parsed> parsed = {};
   };
-  File& file_of(const std::string& name);
+  File& load_file(const std::string& name);
   const yaml::Value* step(const yaml::Value& value, const Address::Step& step);
 
   ReadFile read_;
   helm::Texts texts_;
   std::map<std::string, File> files_;
-  std::map<std::uint32_t, std::string> names_;  // by the number of lines before
-  std::uint32_t lines_ = 0;                     // of the files that were read
+  std::map<std::uint32_t, std::string> file_names_;  // keyed by `File::lines_before`
+  std::uint32_t total_lines_ = 0;                    // total line count of the files read so far
   std::deque<std::string> read_texts_;
-  std::deque<yaml::Value> made_;
-  std::map<const yaml::Value*, Parsed> inside_;
+  std::deque<yaml::Value> owned_values_;
+  std::map<const yaml::Value*, Parsed> embedded_documents_;
   std::map<std::pair<const yaml::Value*, const yaml::Value*>, const yaml::Value*> patched_;
 };
 

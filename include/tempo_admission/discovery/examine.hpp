@@ -1,4 +1,5 @@
-// Reads the facts of one file. Knows nothing of other files. Pure: any thread may call these.
+// Extracts the `FileFacts` of a single file, without looking at other files. These functions are
+// pure and may be called from any thread.
 #pragma once
 
 #include <span>
@@ -10,28 +11,30 @@
 
 namespace tempo_admission::discovery {
 
-// False for most files that are not Tempo's and have none of the `words`, without parsing them.
-// `path` is the file's name below the directory that is searched.
+// A cheap filter that does not parse the file. Returns false for most files that are unrelated to
+// Tempo and contain none of `words`. `path` is relative to the directory being searched.
 [[nodiscard]] bool may_concern_tempo(std::string_view path, std::string_view text,
                                      std::span<const std::string> words);
 
-// A file that somebody named is Tempo's, so less evidence is needed for its kind; without any, it
-// is taken for manifests.
+// How a file came to be checked. A file that the user names explicitly is assumed to belong to
+// Tempo, so less evidence is needed to classify it. Without any evidence, it is treated as
+// manifests.
 enum class Chosen : bool { by_search, by_name };
 
 struct FileText {
   std::string_view file;
-  std::string_view path;  // as for may_concern_tempo()
+  std::string_view path;  // relative to the directory being searched
   std::string_view text;  // UTF-8
   Chosen chosen = Chosen::by_search;
 };
 
 [[nodiscard]] FileFacts examine_file(const FileText& file);
 
-// The same for a file whose kind the user has said: only what it says about others.
+// Like examine_file(), but for a file whose kind the user has specified. Extracts only the objects
+// that the file declares and its references to other files.
 [[nodiscard]] FileFacts extract_references(const std::string& file, Documents& documents);
 
-// Whether another program has to fill in the file before it means anything.
+// Returns whether the file is a template that another program must render before it can be read.
 [[nodiscard]] bool is_template_file(const std::string& file, Documents& documents);
 
 }  // namespace tempo_admission::discovery

@@ -1,5 +1,6 @@
-// What one file is, going by its content, and what it says about other files. Facts are small and
-// do not borrow from the text. Knows nothing of other files. Pure: any thread may call these.
+// The facts extracted from one file: what kind of file it is, what it declares, and how it refers
+// to other files. Facts are small and own their data. The functions are pure and may be called from
+// any thread.
 #pragma once
 
 #include <cstdint>
@@ -22,50 +23,56 @@
 
 namespace tempo_admission::discovery {
 
-// Where an object is written, and what happens to it on its way into a cluster.
+// Where an object is defined, and how kustomize, Flux or Argo CD change it before it is deployed.
 struct Origin {
   Place place;
-  std::string prefix = {};  // that kustomize adds to its name
+  std::string prefix = {};  // the `namePrefix` that kustomize adds
   std::string suffix = {};
-  std::optional<Place> changed_at = {};             // the last overlay that names it
-  std::shared_ptr<const Variables> variables = {};  // null: it is not known what deploys it
+  std::optional<Place> changed_at = {};             // the last overlay that targets the object
+  std::shared_ptr<const Variables> variables = {};  // null if the deploying tool is unknown
   std::vector<Gap> gaps = {};
   std::shared_ptr<const BuildRecipe> build = {};
 };
 
-// How a release names one layer of its values.
+// A Helm release's reference to one layer of its values.
 struct LayerReference {
-  // file: a path from the file that names it. chart_file: from the chart's directory.
-  // repository_file: from the root of the repository. any_file: from the file or the root. entry:
-  // "ConfigMap/NAME/KEY".
+  // How `name` is resolved:
+  // - content: `name` is unused, because the values are inline.
+  // - file: a path relative to the referring file.
+  // - chart_file: a path relative to the chart's directory.
+  // - repository_file: a path relative to the repository root.
+  // - any_file: a path relative to the referring file, or else to the repository root.
+  // - entry: a key of a ConfigMap or Secret, as "ConfigMap/NAME/KEY".
   enum class By : std::uint8_t { content, file, chart_file, repository_file, any_file, entry };
   By by = By::content;
   std::string name = {};
-  Layer layer = {};  // has an address only if the content is written here
+  Layer layer = {};  // has an address only for inline values
   bool is_optional = false;
-  std::string within = {};  // the directory that a script may have changed to
+  std::string working_directory = {};  // set if a script has run `cd`
 };
 
-// A release as it is declared. Without chart, source and directory it is a patch of another one.
+// A Helm release as a file declares it. If `chart`, `source` and `directory` are all empty, the
+// declaration is a patch for another release.
 struct ReleaseReference {
   Tool tool = Tool::helm;
   Origin origin;
   std::string name = {};
   helm::ChartVersion chart = {};
-  std::string source = {};      // the object that says which chart it is, or its Git repository
-  std::string repository = {};  // the object that has the address of the chart's repository
-  std::string source_namespace = {};  // of either object; empty: the release's own
-  std::string directory = {};         // where the chart may be in the repository
+  std::string source = {};      // the object that defines the chart, or the chart's Git repository
+  std::string repository = {};  // the object that holds the chart repository's URL
+  // The namespace of `source` or `repository`. Empty means the release's namespace.
+  std::string source_namespace = {};
+  std::string directory = {};  // the chart's possible path in this repository
   std::string subchart = {};
   std::string condition = {};
   std::vector<LayerReference> layers = {};
-  bool is_chart = false;          // a Chart.yaml, which other releases may install
-  bool has_tempo_values = false;  // among those that are written here
-  std::string release_name = {};  // Helm's, where `name` is that of an object
+  bool is_chart = false;          // declared by a Chart.yaml, which other releases may install
+  bool has_tempo_values = false;  // the inline values have Tempo-specific keys
+  std::string release_name = {};  // Helm's release name, if set separately from `name`
   std::string target_namespace = {};
 };
 
-// An object that names a chart or a repository for releases, such as Flux's OCIRepository.
+// An object that specifies a chart or chart repository for releases, such as Flux's OCIRepository.
 struct ChartSource {
   Origin origin;
   std::string name;
@@ -77,24 +84,28 @@ struct Entry {
   std::string key;
   Place place;
   Layer layer = {};
-  std::string generated_from = {};  // a path from the kustomization, in place of the address
-  // The object whose manifest has the text. It has no file if only a patch has the text.
-  TempoFile written = {};
+  // The file from which kustomize generates this entry, relative to the kustomization. If set, it
+  // replaces `layer.address`.
+  std::string generated_from = {};
+  // Identifies the manifest that holds the entry's contents. Its `file` is empty if the contents
+  // appear only in a patch.
+  TempoFile tempo_file = {};
   std::string text = {};       // kept only if it may be one of Tempo's files
-  bool is_config = false;      // evidently a tempo.yaml
-  bool has_variables = false;  // "${"
+  bool is_config = false;      // the contents are clearly a tempo.yaml
+  bool has_variables = false;  // the contents include "${"
   bool has_tempo_values = false;
-  bool is_replaced = false;      // or removed, by an overlay
-  std::string fingerprint = {};  // of the text, or of the path that it is generated from
+  bool is_replaced = false;      // an overlay replaces or removes the entry
+  std::string fingerprint = {};  // of the contents, or else of the path in `generated_from`
 };
 
-// A ConfigMap or Secret, written out or generated by kustomize.
+// A ConfigMap or Secret, either from a manifest or generated by kustomize.
 struct ConfigObject {
   Origin origin;
   std::string name;          // "ConfigMap/tempo"
-  std::string release = {};  // "NAME/INSTANCE" of its labels; empty without them
+  std::string release = {};  // "NAME/INSTANCE" from the app.kubernetes.io labels, or empty
   std::vector<Entry> entries = {};
-  // Its version label, if it is labelled as Tempo's and has Tempo's files.
+  // The value of the version label. Set only if the object is labelled as Tempo's and contains
+  // tempo.yaml or overrides.yaml.
   std::optional<std::string> tempo_version = {};
 };
 
@@ -102,54 +113,57 @@ struct ConfigObject {
 struct Container {
   Tool tool = Tool::manifests;
   Origin origin;
-  std::string name = {};     // of the workload or the Compose service
-  std::string release = {};  // as ConfigObject::release
+  std::string name = {};     // the name of the workload or Compose service
+  std::string release = {};  // same format as ConfigObject::release
   WorkloadContainer reader = {};
-  bool is_clearly_tempo = true;   // by its image or name; otherwise only its files can show it
-  helm::ChartVersion chart = {};  // that rendered it
-  // What a Service sees of it.
+  // True if the image or the container's name identifies Tempo. Otherwise only the configuration
+  // file can show that it is Tempo.
+  bool is_clearly_tempo = true;
+  helm::ChartVersion chart = {};  // the chart that rendered the workload
+  // The container's port numbers by port name, for resolving a Service's `targetPort`.
   std::multimap<std::string, std::int64_t> ports = {};
-  std::vector<helm::DeclaredVariable> variables = {};  // of a pod
+  std::vector<helm::DeclaredVariable> variables = {};  // from `env` and `envFrom`; pods only
 };
 
 struct Service {
   Origin origin;
   std::string name;
   std::set<std::string> selector = {};                   // "KEY=VALUE"
-  std::multimap<std::string, std::string> targets = {};  // numbers and names, by its own ports
+  std::multimap<std::string, std::string> targets = {};  // `targetPort` (number or name) by `port`
   bool is_headless = false;
 };
 
 struct VolumeClaim {
   Origin origin;
-  std::string volume;  // as FileSystem::volume names it
+  std::string volume;  // same format as FileSystem::volume
   std::string storage_class;
 };
 
-// What the objects of a file, or of one run of kustomize, say.
+// Everything that is declared by the objects in one file, or in one kustomize build.
 struct Declarations {
   std::vector<ReleaseReference> releases = {};
   std::vector<ChartSource> sources = {};
   std::vector<ConfigObject> config_objects = {};
   std::vector<Container> containers = {};
   std::vector<Service> services = {};
-  std::vector<Installation> resources = {};  // those of tempo-operator
+  std::vector<Installation> resources = {};  // TempoStack and TempoMonolithic resources
   std::vector<AccessObject> access = {};
   std::vector<VolumeClaim> claims = {};
 };
 
-// An object that may say something about objects in other files.
+// The identity of an object that may have to be checked together with objects in other files.
 struct ObjectMark {
   std::string kind;
-  std::string namespace_name;  // empty: not said
+  std::string namespace_name;  // empty if not specified
   std::string name;
-  std::string release;  // its label app.kubernetes.io/instance; empty without one
-  // A monitor that selects Services or pods of other namespaces, too.
+  std::string release;  // the label app.kubernetes.io/instance, or empty
+  // True for a ServiceMonitor or PodMonitor that also selects targets in other namespaces.
   bool reaches_further = false;
   bool runs_tempo = false;  // a workload that reads one of Tempo's files
 };
 
-// A comment that says what the files do not: "# tempo-admission/chart: tempo@1.24.4".
+// A comment with which the user supplies a fact that the files do not show. For example:
+// "# tempo-admission/chart: tempo@1.24.4".
 struct Correction {
   std::uint32_t line = 1;
   std::string key;
@@ -159,18 +173,26 @@ struct Correction {
 struct FileFacts {
   std::string file;
   Content content = Content::other;
-  bool is_named = true;        // not found by a search
-  bool has_variables = false;  // "${"
-  bool may_be_values = false;  // a tempo.yaml or overrides file with only keys that charts have too
-  // These are read later, with the files that they refer to.
+  bool is_named = true;        // named by the user, not found by a search
+  bool has_variables = false;  // the file contains "${"
+  // The file looks like a tempo.yaml or an overrides file, but all its keys are also valid as Helm
+  // values.
+  bool may_be_values = false;
+  // A file with `is_compose`, `has_commands` or `has_services` is read again later, together with
+  // the files that it refers to.
   bool is_compose = false;
   bool has_commands = false;
-  bool has_services = false;  // that are not in `declared`, which has them only beside a container
+  // The file has Services that were left out of `declared`, because it has no Tempo container.
+  bool has_services = false;
   bool has_post_build = false;
-  // The directories that it has built, and whether Flux builds them. Argo CD needs a kustomization.
+  // The directories that the file's Flux or Argo CD objects deploy, each with true for Flux. Argo
+  // CD builds a directory only if it has a kustomization.
   std::vector<std::pair<std::string, bool>> deployed_directories = {};
-  std::vector<std::string> linking_words = {};  // names of objects that have variables for those
-  std::vector<std::string> keys = {};           // of mappings at the top, if it is not an object
+  // Other files that contain one of these strings must be examined too. An example is the name of a
+  // ConfigMap that holds Flux's variables.
+  std::vector<std::string> linking_words = {};
+  // Top-level keys whose values are mappings. Empty if the file is a Kubernetes object.
+  std::vector<std::string> keys = {};
   std::vector<std::string> service_names = {};
   std::vector<ObjectMark> objects = {};
   std::vector<Correction> corrections = {};
@@ -181,10 +203,10 @@ struct FileFacts {
 // Whether the text has the word "tempo" in any case; "temporary" and "Temporal" do not count.
 [[nodiscard]] bool says_tempo(std::string_view text);
 
-// Whether files with this ending are filled in by another program: "values.yaml.gotmpl".
+// Returns whether the file's extension marks it as a template, as in "values.yaml.gotmpl".
 [[nodiscard]] bool has_template_ending(std::string_view file);
 
-// Whether files with this name may run Helm: Terraform's, scripts and makefiles.
+// Returns whether the name is that of a Terraform file, script or makefile, which may run Helm.
 [[nodiscard]] bool may_have_commands(std::string_view file);
 
 // Whether kustomize reads a file of this name when it builds the directory.

@@ -1,5 +1,5 @@
-// One Tempo, as a repository or a cluster describes it: what it reads, and what is not known of it.
-// Borrows nothing from the files, and knows nothing of how settings are judged.
+// Describes one Tempo installation in a repository or a cluster: the files that it reads, and what
+// is unknown about it. These types own their data, and contain no checks.
 #pragma once
 
 #include <array>
@@ -22,7 +22,8 @@
 
 namespace tempo_admission::discovery {
 
-// What declares an installation. The last three are files that nothing refers to.
+// The tool that declares an installation. The last three values are for standalone files that
+// nothing refers to.
 enum class Tool : std::uint8_t {
   flux,
   argo_cd,
@@ -52,7 +53,9 @@ enum class Tool : std::uint8_t {
   return names[static_cast<std::size_t>(tool)];
 }
 
-// other: not Tempo's, or only references. unrendered and unreadable files look like Tempo's.
+// The kind of a file. `other` means that the file is not Tempo's, or only refers to other files.
+// `unrendered` (a template) and `unreadable` (invalid YAML) are used only for files that appear to
+// be Tempo's.
 enum class Content : std::uint8_t {
   other,
   manifests,
@@ -63,10 +66,11 @@ enum class Content : std::uint8_t {
   unreadable
 };
 
-// The values that one of Tempo's charts gets.
+// A Helm release of one of Tempo's charts, with the layers of its values.
 struct Release : helm::Release {
-  std::vector<Layer> layers = {};  // a later one wins
-  // Of the dependencies that lead to the chart. Each lists paths of values that may turn it off.
+  std::vector<Layer> layers = {};  // later layers override earlier ones
+  // The `condition` of each chart dependency on the way to Tempo's chart. A condition is a
+  // comma-separated list of value paths that can disable the dependency.
   std::vector<std::string> conditions = {};
   // If the chart is not known, this is its path in another repository, such as "charts/tempo".
   std::string chart_directory = {};
@@ -75,9 +79,11 @@ struct Release : helm::Release {
 // A file or directory in a container, and where it comes from.
 struct Mount {
   std::string path;
-  std::string object;  // "ConfigMap/tempo"; empty: `source` is a path from the searched directory
-  std::string source;  // of an object: the key, or empty for all keys
-  bool is_sub_path = false;  // the kubelet never updates it
+  // The mounted object, such as "ConfigMap/tempo". If empty, `source` is a path relative to the
+  // directory being searched.
+  std::string object;
+  std::string source;        // for an object: the mounted key, or empty for all keys
+  bool is_sub_path = false;  // the kubelet never updates a `subPath` mount
 };
 
 // A container that runs Tempo.
@@ -85,31 +91,33 @@ struct WorkloadContainer {
   Place place;
   std::string image = {};
   std::string tag = {};         // empty unless it is a version
-  TempoContainer process = {};  // with the ports that clients are sent to
+  TempoContainer process = {};  // includes the ports that clients are sent to
   std::vector<Mount> mounts = {};
   std::map<std::string, Place> probe_places = {};  // by Probe::key
-  std::set<std::string> labels = {};               // of the pod: "KEY=VALUE"
+  std::set<std::string> labels = {};               // the pod's labels, as "KEY=VALUE"
 };
 
 // A file, or a key of a ConfigMap or Secret, that an installation reads.
 struct TempoFile {
-  Content kind = Content::other;  // other: an object that is only mounted, or of the same release
+  // `Content::other` marks an object that is merely mounted, or belongs to the same release.
+  Content kind = Content::other;
   std::string file;
-  std::string object = {};          // as written there: "ConfigMap/tempo"; empty: the whole file
-  std::string namespace_name = {};  // as written there
+  std::string object = {};          // "ConfigMap/tempo", as in the manifest; empty for a whole file
+  std::string namespace_name = {};  // as in the manifest, before any overlay
   std::string key = {};
-  bool is_secret = false;      // kustomize makes a Secret of the file
-  bool is_replaced = false;    // an overlay has another text for the key, so this one is not read
-  bool is_config_map = false;  // kustomize makes a ConfigMap of the file
-  // Its labels and the file's key there are those by which the webhook knows Tempo's files.
+  bool is_secret = false;      // kustomize generates a Secret from the file
+  bool is_replaced = false;    // an overlay replaces the key, so Tempo does not read this copy
+  bool is_config_map = false;  // kustomize generates a ConfigMap from the file
+  // The generated ConfigMap has the labels and the key by which the webhook recognizes Tempo's
+  // files.
   bool is_labelled_tempo = false;
-  std::string version_label = {};                  // that kustomize gives it
-  std::map<std::string, std::string> labels = {};  // of `object`
+  std::string version_label = {};                  // the version label that kustomize adds
+  std::map<std::string, std::string> labels = {};  // the labels of `object`
 
   friend bool operator==(const TempoFile&, const TempoFile&) = default;
 };
 
-// The overrides file that a release of tempo-tenants renders, in the containers of a Tempo.
+// An overrides file that a tempo-tenants release renders and that Tempo's containers mount.
 struct MountedLimits {
   std::string path;
   std::string config_map;
@@ -118,56 +126,65 @@ struct MountedLimits {
   friend bool operator==(const MountedLimits&, const MountedLimits&) = default;
 };
 
-// How Helm is asked for a release.
+// The inputs needed to render a release with `helm template`.
 struct ChartRecipe {
-  Place place;                    // of the declaration
-  helm::ChartVersion chart = {};  // as it is declared, even if only a subchart is Tempo's
-  std::string chart_file = {};  // a Chart.yaml or an archive among the files; it wins over `chart`
+  Place place;                    // where the release is declared
+  helm::ChartVersion chart = {};  // the declared chart, even if Tempo is only its subchart
+  // A local Chart.yaml or chart archive. It takes precedence over `chart`.
+  std::string chart_file = {};
   std::string name = {};
   std::string namespace_name = {};
   Release release = {};
-  std::vector<Gap> gaps = {};  // without those that say that the chart is not known
+  std::vector<Gap> gaps = {};  // excludes the gaps about an unknown chart
 };
 
-// How kustomize or Compose is asked for what it makes.
+// The inputs needed to run kustomize or Compose.
 struct BuildRecipe {
   Renderer renderer = Renderer::kustomize;
   std::vector<std::string> inputs = {};  // kustomizations and manifests, or Compose's files
-  std::set<std::string> files = {};      // all that kustomize is known to read
-  // What Flux or Argo CD adds: kustomize's keys, with paths from `directory`, and variables.
+  std::set<std::string> files = {};      // all files that kustomize is known to read
+  // The next three members hold the changes that Flux or Argo CD makes: kustomize options, the
+  // directory to which their paths are relative, and variables.
   std::optional<Address> options = {};
   std::string directory = {};
   std::shared_ptr<const Variables> variables = {};
-  std::vector<Gap> gaps = {};  // that remain
+  std::vector<Gap> gaps = {};  // gaps that rendering does not resolve
 };
 
 struct Installation {
   Place place;
   Tool tool = Tool::manifests;
-  std::string name = {};           // of the release or workload
+  std::string name = {};           // the name of the release or workload
   helm::ChartVersion chart = {};   // as far as it is known
   std::string resource_kind = {};  // for tempo-operator: TempoStack or TempoMonolithic
-  // The tag of the readers' image, or what a comment says; empty: the chart decides, or nobody.
+  // The containers' image tag, or the version from a `Correction` comment. Empty if the chart
+  // determines the version, or if it is unknown.
   std::string tempo_version = {};
-  std::optional<Release> release = {};          // then the chart makes readers and files
-  std::vector<WorkloadContainer> readers = {};  // none of a file that nothing refers to
+  std::optional<Release> release = {};  // if set, `readers` and `files` come from the chart
+  // The containers that run Tempo and read its files. Empty for a standalone file.
+  std::vector<WorkloadContainer> readers = {};
   std::vector<TempoFile> files = {};
-  bool needs_rendering = false;  // it is a release of a chart whose templates are not known
-  bool is_rendered = false;      // Helm's output is judged in its place, apart from its values
-  bool has_variables = false;    // in a file without a known reader
-  std::vector<Gap> gaps = {};    // none: it is complete
+  bool needs_rendering = false;  // a release of a chart whose templates are unknown
+  bool is_rendered = false;    // Helm's output is checked instead, except for the checks on values
+  bool has_variables = false;  // a file that no known container reads has variables
+  std::vector<Gap> gaps = {};  // empty if the installation is fully known
   std::optional<ChartRecipe> recipe = {};
-  std::shared_ptr<const BuildRecipe> build = {};  // shared by all that it makes
-  std::string config = {};  // the text of the tempo.yaml that its readers have; may be unknown
+  std::shared_ptr<const BuildRecipe> build = {};  // shared by all installations of the build
+  std::string config = {};                        // the contents of tempo.yaml; empty if unknown
   bool is_config_secret = false;
-  std::string overrides = {};  // the text of the file that it names; empty if unknown or secret
-  // That of a release has only an endpoint with the release's name, until find_release_services()
-  // completes it.
+  // The contents of the overrides file that tempo.yaml refers to. Empty if the file is unknown or
+  // in a Secret.
+  std::string overrides = {};
+  // For a Helm release, this holds only one endpoint with the release's name until
+  // find_release_services() completes it.
   ExposedServices exposed = {};
-  std::string render = {};  // the place of the render that made it, or that is judged in its place
-  std::vector<MountedLimits> mounted_limits = {};  // tempo.yaml says which of them is read
+  // The location of the `Render` that produced this installation, or whose output is checked
+  // instead of it.
+  std::string render = {};
+  std::vector<MountedLimits> mounted_limits = {};  // tempo.yaml determines which one is read
   Provisioning provisioning = {};
-  // For tempo-operator: "Secret/NAME", and its fingerprints by key if it is among the files.
+  // For tempo-operator: the storage Secret as "Secret/NAME", and a fingerprint of each of its keys
+  // if the Secret is among the files.
   std::string storage_secret = {};
   std::map<std::string, std::string> storage_data = {};
 };

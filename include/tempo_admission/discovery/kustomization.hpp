@@ -1,4 +1,4 @@
-// What a kustomization includes. Knows nothing of where that leads.
+// Lists the paths that a kustomization includes, without resolving them.
 #pragma once
 
 #include <array>
@@ -9,11 +9,11 @@
 
 namespace tempo_admission::discovery {
 
-// A path to a directory means the first of these files that it has.
+// When a path refers to a directory, kustomize reads the first of these files that exists there.
 inline constexpr auto kustomization_names =
     std::to_array<std::string_view>({"kustomization.yaml", "kustomization.yml", "Kustomization"});
 
-// Its resources, bases and components, as they are written.
+// Returns the kustomization's resources, bases and components, as they are spelled in the file.
 [[nodiscard]] std::vector<std::string> included_paths(const std::string& kustomization,
                                                       Documents& documents);
 

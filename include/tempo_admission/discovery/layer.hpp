@@ -1,5 +1,5 @@
-// Where values are written, and what a tool does to them before Helm gets them. An address has no
-// line, so it stays valid when a file is edited. Knows nothing of what the values mean.
+// Describes where a layer of Helm values is defined, and how a tool transforms it before Helm
+// receives it. An `Address` has no line number, so it stays valid when the file is edited.
 #pragma once
 
 #include <cstddef>
@@ -13,51 +13,58 @@
 
 namespace tempo_admission::discovery {
 
-// The way from a document of a file to a value.
+// The path to a YAML value: a file, a document in the file, and the steps from its root.
 struct Address {
-  // Without a patch, `key` is a key, the number of an item, or that of a document in a string.
+  // A step either applies `patch` or follows `key`. The key is a mapping key, a list index, or the
+  // index of a YAML document that is embedded in a string.
   struct Step {
     std::string key;
-    std::shared_ptr<const Address> patch = {};  // applied as kustomize does
+    std::shared_ptr<const Address> patch = {};  // applied with kustomize's semantics
   };
   std::string file;
-  // Objects count first, then all other documents as one. nullopt: the file is values.
+  // The document's index. Kubernetes objects come first, followed by all other documents merged
+  // into one. nullopt selects the last document, which holds the values of a values file.
   std::optional<std::size_t> document = {};
   std::vector<Step> steps = {};
 
-  [[nodiscard]] Address below(std::string_view key) const {
+  [[nodiscard]] Address child(std::string_view key) const {
     Address inner = *this;
     inner.steps.push_back({std::string(key)});
     return inner;
   }
 };
 
-// The variables that a tool fills in.
+// The variable syntax that a deployment tool expands, and the values that are known.
 struct Variables {
-  // What becomes of a variable that is not `defined`.
+  // How a variable that is missing from `defined` is expanded.
   enum class Unset : std::uint8_t { unknown, default_or_unknown, default_or_empty };
-  bool has_braces = false;                   // ${NAME}, ${NAME:-DEFAULT}
-  bool has_parentheses = false;              // $(NAME)
-  bool has_bare_names = false;               // $NAME
-  std::vector<std::string_view> marks = {};  // of what is never known here: "{{", "ref+"
+  bool has_braces = false;       // ${NAME}, ${NAME:-DEFAULT}
+  bool has_parentheses = false;  // $(NAME)
+  bool has_bare_names = false;   // $NAME
+  // Markers of template syntax that is never evaluated here, such as "{{" and "ref+".
+  std::vector<std::string_view> template_markers = {};
   Unset unset = Unset::unknown;
-  std::map<std::string, std::optional<std::string>> defined = {};  // nullopt: cannot be read
-  bool drops_quotes = false;  // the tool writes the YAML anew first, so "${PORT}" can be a number
+  // The variables by name. A variable whose value is unknown maps to nullopt.
+  std::map<std::string, std::optional<std::string>> defined = {};
+  // The tool reformats the YAML before it expands variables, so a quoted "${PORT}" can become a
+  // number.
+  bool drops_quotes = false;
 };
 
-// What Helm gets with one --values or --set.
+// One layer of Helm values: the equivalent of a single --values or --set flag.
 struct Layer {
   enum class Holder : std::uint8_t { plain, secret, packed_secret };
-  // infer: as with --set. infer_unless_quoted: the same, but a value in quotes is a string, as for
-  // Flux.
+  // How a parameter's value gets its type. `infer` works like --set, and `string` like
+  // --set-string. `infer_unless_quoted` is Flux's rule: like --set, but a quoted value is a string.
   enum class Typing : std::uint8_t { infer, string, infer_unless_quoted };
   Address address;
-  // What a script or Terraform has in `line` of the file. The address then has only the file.
+  // Values that a script or Terraform file has inline, at `line`. If set, `address` holds only the
+  // file.
   std::optional<std::string> text = {};
   std::uint32_t line = 0;
-  std::string parameter = {};  // of --set: the name that gets the value
+  std::string parameter = {};  // for --set: the path of the value to set
   Typing typing = Typing::infer;
-  bool is_patch = false;  // of the layers before it: a null removes a key
+  bool is_patch = false;  // patches the earlier layers, so a null removes a key
   Holder holder = Holder::plain;
   std::shared_ptr<const Variables> variables = {};
 };

@@ -1,5 +1,5 @@
-// Reads the layers of a release's values and merges them, as its tool and Helm do. Knows nothing of
-// what charts make of the values.
+// Reads the layers of a release's values and merges them, as the deployment tool and Helm would.
+// Does not apply any chart to the result.
 #pragma once
 
 #include <string>
@@ -14,19 +14,20 @@ namespace tempo_admission::discovery {
 
 struct MergedValues {
   helm::ReleaseValues values;
-  bool is_enabled = true;             // false: a condition turns the chart off
-  std::vector<Gap> gaps = {};         // that only the values show
+  bool is_enabled = true;             // false if a dependency's condition disables the chart
+  std::vector<Gap> gaps = {};         // gaps found while merging the values
   std::vector<std::string> failures;  // "FILE:LINE:COLUMN: why values cannot be read"
 };
 
 // The values borrow from `documents`, which must have all files of the layers.
 [[nodiscard]] MergedValues merge_values(const Release& release, Documents& documents);
 
-// Its parameters as Helm's flags: no values file can hold an integer or set one item of a list.
+// Returns the release's parameters as --set and --set-string flags for Helm. Flags are needed
+// because a values file cannot pass an integer or set a single list item.
 [[nodiscard]] std::vector<std::string> build_set_flags(const Release& release,
                                                        Documents& documents);
 
-// The files of the layers and of their patches, each once.
+// Returns the files that hold the release's layers and their patches, without duplicates.
 [[nodiscard]] std::vector<std::string> files_of(const Release& release);
 
 }  // namespace tempo_admission::discovery

@@ -1,4 +1,4 @@
-// Leads addresses to the installations that they name. Knows nothing of how links are judged.
+// Resolves network addresses to the installations that they point to. Does not check the links.
 #pragma once
 
 #include <span>
@@ -20,12 +20,13 @@ struct RenderedRelease {
   const helm::TenantFiles& made;
 };
 
-// Completes the exposed Services of a release with the Services and the tempo.yaml that its chart
-// makes. `documents` are those that the values borrow from.
+// Returns the release's exposed Services, completed from the Services and the tempo.yaml that its
+// chart renders. `documents` must be the cache that owns the release's values.
 [[nodiscard]] ExposedServices find_release_services(const RenderedRelease& release,
                                                     Documents& documents);
 
-// The addresses that lead to these installations, and the rings that may meet.
+// Returns a link for each address that points to one of the installations, and for each memberlist
+// ring that may merge with another ring.
 [[nodiscard]] std::vector<Link> resolve_links(std::span<const ExposedServices> exposed_services,
                                               const ExternalReferences& external_references);
 

@@ -1,4 +1,4 @@
-// Finds Tempo in a file that is not examined, without knowing the file's language.
+// Searches for mentions of Tempo in files of any language, without parsing them.
 #pragma once
 
 #include <optional>
@@ -9,8 +9,8 @@
 
 namespace tempo_admission::discovery {
 
-// Returns the first line of a deployment file that names Tempo's chart or image. The file is read
-// only if its name fits such a file.
+// Returns the first line that mentions Tempo's chart or image, or nullopt if there is none. The
+// file is read only if its name suggests that it deploys something.
 [[nodiscard]] std::optional<Place> mention_of_tempo(const std::string& file, const ReadFile& read);
 
 }  // namespace tempo_admission::discovery

@@ -1,5 +1,5 @@
-// Finds what a name means where several directories define it, as those of clusters do. Knows
-// nothing of what is named.
+// Resolves a name that several directories define, such as one directory for each cluster, to the
+// definition in the closest file.
 #pragma once
 
 #include <cstddef>
@@ -13,39 +13,45 @@
 
 namespace tempo_admission::discovery {
 
-// Grows with the directories above both files. Then it counts whether they are in one directory,
-// and last how many names their other directories share: "config/prod" and "deploy/prod".
+// Returns a score that is higher the closer two files are. The number of common parent directories
+// counts most, then whether the files are in the same directory, and last how many of the remaining
+// directory names match, as in "config/prod" and "deploy/prod".
 [[nodiscard]] std::size_t path_closeness(std::string_view a, std::string_view b);
 
-// Whether the directory of one file is that of the other, or above it.
+// Returns whether two files are in the same directory, or one file's directory contains the
+// other's.
 [[nodiscard]] bool are_in_nested_directories(std::string_view a, std::string_view b);
 
-// `Item` may be const.
+// An index that finds the item with a given name whose file is closest to a location. `Item` may be
+// const.
 template <class Item>
 class Nearest {
  public:
-  // The item must outlive this.
+  // `item` must outlive this index.
   void add(const std::string& name, const Place& place, Item& item) {
     items_[name + '\1' + place.namespace_name].try_emplace(place.file, &item);
     items_[name].try_emplace(place.file, &item);
   }
 
-  // The closest item of the place's namespace; one that names no namespace may be in any. Null if
-  // there is none. Takes logarithmic time, because only neighbours in the order are compared.
+  // Returns the closest item with this name in the namespace of `place`, or null if there is none.
+  // An empty namespace matches any namespace. Takes logarithmic time, because it compares only the
+  // files that are adjacent in sort order.
   [[nodiscard]] Item* find(const std::string& name, const Place& place) const {
     constexpr int neighbours = 8;  // on each side
-    const std::string& space = place.namespace_name;
+    const std::string& namespace_name = place.namespace_name;
     Item* best = nullptr;
-    std::size_t most = 0;
-    for (const std::string& key : {space.empty() ? name : name + '\1' + space, name + '\1'}) {
-      const auto named = items_.find(key);
-      if (named == items_.end()) continue;
-      const auto& by_file = named->second;
-      auto at = std::ranges::prev(by_file.lower_bound(place.file), neighbours, by_file.begin());
-      for (int i = 0; i <= 2 * neighbours && at != by_file.end(); ++i, ++at) {
-        const auto score =
-            2 * path_closeness(at->first, place.file) + (at->first == place.file ? 2 : 1);
-        if (score > most) std::tie(best, most) = std::pair(at->second, score);
+    std::size_t best_score = 0;
+    for (const std::string& key :
+         {namespace_name.empty() ? name : name + '\1' + namespace_name, name + '\1'}) {
+      const auto found = items_.find(key);
+      if (found == items_.end()) continue;
+      const auto& by_file = found->second;
+      auto candidate =
+          std::ranges::prev(by_file.lower_bound(place.file), neighbours, by_file.begin());
+      for (int i = 0; i <= 2 * neighbours && candidate != by_file.end(); ++i, ++candidate) {
+        const auto score = 2 * path_closeness(candidate->first, place.file) +
+                           (candidate->first == place.file ? 2 : 1);
+        if (score > best_score) std::tie(best, best_score) = std::pair(candidate->second, score);
       }
     }
     return best;

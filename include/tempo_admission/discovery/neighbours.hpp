@@ -1,5 +1,5 @@
-// What surrounds an installation: the addresses that files name, and the names under which a Tempo
-// is reached. Borrows nothing from the files, and knows nothing of how they are judged.
+// Types for the network addresses that appear in files, and for the Services through which Tempo is
+// reached. These types own their data, and contain no checks.
 #pragma once
 
 #include <cstdint>
@@ -13,10 +13,14 @@
 
 namespace tempo_admission::discovery {
 
-// What an address is for. The first three are those of clients, and the next three Tempo's own. A
-// ring has no cluster label, unless a ring_flag gives it one. The last three are what a
-// remote_write may meet: a flag that may turn on the receiver of any Prometheus near it, a name
-// that leads to pods or to a service of Compose, and the Prometheus there.
+// The purpose of an `AddressReference`:
+// - query, otlp_grpc, otlp_http: an address that a client of Tempo uses.
+// - frontends, members, remote_write: an address in Tempo's own configuration.
+// - ring: a memberlist ring without a cluster label.
+// - ring_flag: a command-line flag that may give any ring a cluster label.
+// - receiver_flag: a setting that may enable the remote-write receiver of any nearby Prometheus.
+// - service: a name that resolves to pods or to a Compose service.
+// - prometheus: a Prometheus server, to which a `service` may lead.
 enum class AddressUse : std::uint8_t {
   query,
   otlp_grpc,
@@ -31,67 +35,76 @@ enum class AddressUse : std::uint8_t {
   prometheus
 };
 
-// Whether a Prometheus takes remote writes.
+// Describes whether a Prometheus server accepts remote writes.
 struct WriteReceiver {
-  std::string how_to_enable = {};  // a hint; empty: it is on, or may be
-  bool has_prefix = false;         // its paths may start with more than "/api"
+  std::string how_to_enable = {};  // a hint; empty if the receiver is or may be enabled
+  bool has_prefix = false;         // the URL paths may have a prefix before "/api"
 };
 
 struct AddressReference {
   AddressUse use = AddressUse::query;
-  Place place;  // with the namespace in which the name is looked up
+  Place place;  // its namespace is the one in which `name` is resolved
   std::uint32_t column = 1;
-  std::string name = {};        // the first label of the host; empty if it cannot be a Service
-  std::int64_t port = 0;        // 0: not known
-  bool is_in_cluster = false;   // by the host or by the object that names it, and so not in Compose
-  bool may_be_outside = false;  // "tempo.internal" has the form of "SERVICE.NAMESPACE"
+  std::string name = {};  // the host's first DNS label; empty if it cannot be a Service
+  std::int64_t port = 0;  // 0 if unknown
+  // The host name or the enclosing object shows that the address is used in Kubernetes, not in
+  // Compose.
+  bool is_in_cluster = false;
+  // The host looks like "SERVICE.NAMESPACE" but may be external, such as "tempo.internal".
+  bool may_be_outside = false;
   bool may_name_tenant = false;
-  std::string path = {};              // of a URL
-  std::optional<bool> uses_tls = {};  // of an exporter; nullopt: not known
-  // A `service` leads to each `prometheus` that has all of its labels.
+  std::string path = {};              // the path of the URL
+  std::optional<bool> uses_tls = {};  // for an exporter; nullopt if unknown
+  // A `service` reference selects each `prometheus` reference that has all of the service's labels.
   std::set<std::string> labels = {};
   WriteReceiver receiver = {};
 };
 
-// A Service of Kubernetes or of Compose, in front of one container of Tempo or of Prometheus.
+// A Kubernetes Service or Compose service that leads to one Tempo or Prometheus container.
 struct ServiceEndpoint {
   enum class Kind : std::uint8_t { cluster_ip, of_chart, headless, compose };
   Kind kind = Kind::cluster_ip;
   std::string name = {};
   std::string namespace_name = {};
-  std::map<std::int64_t, std::int64_t> targets = {};  // by its ports; 0: not a port of Tempo's
+  // Maps each Service port to its target port, or to 0 if the target is not one of Tempo's ports.
+  std::map<std::int64_t, std::int64_t> targets = {};
   std::int64_t pods = 1;
-  // Not empty for a name that only Tempo's other chart makes: the Service that this one has.
+  // Set if only Tempo's other chart would create a Service with this name. It then describes the
+  // Service to use instead.
   std::string suggested_service = {};
-  // The rest describes the installation.
+  // The remaining members describe the installation behind the Service.
   Place place = {};
-  bool is_known = false;  // false: what is missing may change anything here
-  std::map<std::int64_t, AddressUse> listeners = {};  // by port, as far as it is known
+  bool is_known = false;  // false if missing information could change these members
+  std::map<std::int64_t, AddressUse> listeners = {};  // the known listeners, by port
   bool needs_tenant = false;
-  bool has_tokens = false;                  // that are declared for its gateway
-  std::map<AddressUse, bool> has_tls = {};  // of Tempo's receivers, as far as it is known
-  WriteReceiver receiver = {};              // of a Prometheus
+  bool has_tokens = false;                  // tokens are declared for the gateway
+  std::map<AddressUse, bool> has_tls = {};  // for each receiver whose TLS setting is known
+  WriteReceiver receiver = {};              // for Prometheus only
 };
 
 // The Services of an installation, and the addresses in its own configuration.
 struct ExposedServices {
   Place place = {};
   std::vector<ServiceEndpoint> endpoints = {};
-  std::vector<AddressReference> addresses = {};  // its own, and its ring if that has no label
-  bool is_known = false;   // nothing that is missing may change its tempo.yaml
-  bool is_output = false;  // it is read from what a tool has rendered
+  // Also includes the memberlist ring, if the ring has no cluster label.
+  std::vector<AddressReference> addresses = {};
+  bool is_known = false;   // no missing information could change tempo.yaml
+  bool is_output = false;  // read from the rendered output of a tool
 };
 
 // The addresses in files that belong to no installation, such as those of clients.
 struct ExternalReferences {
   std::vector<AddressReference> mentions = {};
-  // By file or directory: the directories of the Compose files that mount it.
+  // Maps each file or directory that Compose mounts to the directories of the Compose files that
+  // mount it.
   std::map<std::string, std::set<std::string>> mounted = {};
-  std::set<std::string> service_names = {};  // of those that are written as manifests
-  bool is_one_cluster = false;  // the files stand for stored objects, which have no lines
+  std::set<std::string> service_names = {};  // the Services that are defined in manifests
+  // The "files" are objects stored in one cluster, so they have no line numbers.
+  bool is_one_cluster = false;
 };
 
-// An address with all that it may lead to, or a ring with the place of another one.
+// An address with all the endpoints that it may resolve to. For a memberlist ring, the endpoint
+// identifies another ring with which it may merge.
 struct Link {
   AddressReference reference;
   std::vector<ServiceEndpoint> endpoints;  // never empty

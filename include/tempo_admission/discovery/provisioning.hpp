@@ -1,5 +1,5 @@
-// What decides whether declared tokens and limits take effect in a Tempo. Borrows nothing from the
-// files.
+// Types that describe whether declared tokens and limits take effect in a Tempo installation. They
+// own their data.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +12,12 @@
 
 namespace tempo_admission::discovery {
 
-// An object as it is written, or as a chart makes it of its values.
+// An object that affects access to Tempo or its limits. It comes from a manifest, or is derived
+// from a chart's values.
 struct AccessObject {
-  // A declaration has tokens for the gateway, and a gateway takes their passwords. The rules are
-  // those of gateway-values.yaml, whole. An open policy is a NetworkPolicy that admits everybody.
+  // A `declaration` defines tokens for the gateway. A `gateway` uses the tokens' passwords, and
+  // `gateway_rules` is a gateway that also has all the rules of gateway-values.yaml. An
+  // `open_policy` is a NetworkPolicy that allows traffic from everywhere.
   enum class Kind : std::uint8_t {
     declaration,
     limits,
@@ -28,9 +30,9 @@ struct AccessObject {
   };
   Kind kind = Kind::declaration;
   Place place;
-  std::string name = {};  // "Ingress 'tempo'", a key of the values, or the ConfigMap of limits
-  kube::LabelSelector pods = {};        // that it concerns
-  std::set<std::string> services = {};  // that an Ingress leads to; empty: `pods` decide
+  std::string name = {};  // "Ingress 'tempo'", a key in the values, or the limits ConfigMap's name
+  kube::LabelSelector pods = {};        // the pods to which the object applies
+  std::set<std::string> services = {};  // an Ingress's backends; if empty, `pods` is used
 };
 
 struct ProvisioningFlaw {
@@ -45,14 +47,14 @@ struct ProvisioningFlaw {
   };
   Kind kind = Kind::no_gateway;
   Place place;
-  std::string name = {};  // of the object at that place, or the label that Tempo's pods have
+  std::string name = {};  // the name of the object at `place`, or the name label of Tempo's pods
 };
 
-// Of one Tempo.
+// The tenant declarations that apply to one installation, and the flaws that undermine them.
 struct Provisioning {
   std::vector<Place> declarations = {};
   std::vector<ProvisioningFlaw> flaws = {};
-  bool enforces_tokens = false;  // for certain: nobody can write without one
+  bool enforces_tokens = false;  // true only if it is certain that every write needs a token
 
   [[nodiscard]] bool is_used() const { return !declarations.empty() || !flaws.empty(); }
 };

@@ -1,4 +1,5 @@
-// What to run so that the real tools make an installation's objects. Runs nothing itself.
+// Describes the Helm, kustomize and Compose commands that render an installation's objects. The
+// caller runs them.
 #pragma once
 
 #include <cstddef>
@@ -17,32 +18,38 @@ enum class Rendering : bool { off, on };
 
 struct ToolRun {
   Renderer renderer = Renderer::helm;
-  // They follow "helm", "kustomize build" or "docker compose". Text from a file is only ever the
-  // value in "--flag=VALUE", or follows "--".
+  // The arguments after "helm", "kustomize build" or "docker compose". To prevent option injection,
+  // text from a file appears only as the value in "--flag=VALUE", or after "--".
   std::vector<std::string> arguments = {};
-  std::optional<std::string> directory = {};  // of the user's; nullopt: the stage
+  // The working directory, among the user's files. nullopt means the staging directory.
+  std::optional<std::string> directory = {};
   std::string input = {};
-  std::string output_file = {};  // on the stage, for a later run
+  std::string output_file = {};  // a file in the staging directory, for a later run to read
 };
 
-// The stage is an empty directory for all that would otherwise be written into the repository.
+// A plan for rendering one or more installations. It uses an empty staging directory for everything
+// that the tools would otherwise write into the repository.
 struct Render {
   Renderer renderer = Renderer::helm;
   Place place = {};
-  std::vector<std::size_t> installations = {};      // of the survey, for which the output stands
-  std::map<std::string, std::string> texts = {};    // by their paths on the stage
-  std::map<std::string, std::string> copies = {};   // the user's files and directories; `texts` win
+  // Indices of the installations in the `Survey` that the output replaces.
+  std::vector<std::size_t> installations = {};
+  // Contents of files to create, by path in the staging directory.
+  std::map<std::string, std::string> texts = {};
+  // The user's files and directories to copy, by path in the staging directory. `texts` overrides
+  // them.
+  std::map<std::string, std::string> copies = {};
   std::vector<ToolRun> runs = {};                   // the last one prints the objects
-  std::shared_ptr<const Variables> variables = {};  // that Flux fills in afterwards
-  std::vector<Gap> gaps = {};                       // that remain
-  std::set<std::string> covered = {};               // files of which the output has all that counts
-  std::vector<std::string> sources = {};            // where values come from; a later one wins
-  bool has_secrets = false;                         // some of them from a Secret
-  std::string command = {};  // for a shell, with the same output; empty if there is none
-  std::string address = {};  // "FILE:LINE", and "#2" if that is not enough to name it
+  std::shared_ptr<const Variables> variables = {};  // Flux substitutes these in the output
+  std::vector<Gap> gaps = {};                       // gaps that rendering does not resolve
+  std::set<std::string> covered = {};               // files that the output fully accounts for
+  std::vector<std::string> sources = {};            // the files that supply values; later ones win
+  bool has_secrets = false;                         // some of the values come from a Secret
+  std::string command = {};  // an equivalent shell command, or empty if there is none
+  std::string address = {};  // "FILE:LINE", with a suffix such as "#2" if that is ambiguous
 };
 
-// Fills in Flux's variables. Returns whether all were known.
+// Substitutes Flux's variables in `output`. Returns false if any variable is unknown.
 bool substitute_flux_variables(const Variables& variables, std::string& output);
 
 }  // namespace tempo_admission::discovery

@@ -1,6 +1,5 @@
-// Follows the references between files to the installations of Tempo. A reference can only lead to
-// one of the given files. Knows nothing of how settings are judged. Pure: any thread may call
-// these.
+// Finds Tempo installations by following the references between files. A reference can only resolve
+// to one of the listed files. These functions are pure and may be called from any thread.
 #pragma once
 
 #include <span>
@@ -16,24 +15,26 @@
 
 namespace tempo_admission::discovery {
 
-// `files` are the names of all files, whether or not they were examined. `read` is asked only for
-// those that something refers to, and for kustomizations and Terraform's files. Helm is to
-// render a release without a namespace into `namespace_name`, unless that is empty.
+// Finds all installations. `files` lists every file, including those that were not examined. `read`
+// is called only for referenced files, kustomizations and Terraform files. If `namespace_name` is
+// not empty, Helm renders releases that have no namespace into it.
 [[nodiscard]] Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
                             ReadFile read, Rendering rendering = Rendering::off,
                             const std::string& namespace_name = {});
 
 struct ValuesSurvey {
-  std::vector<Installation> installations;  // each has a release, of whatever chart
+  std::vector<Installation> installations;  // each has a release, which may be of any chart
   std::vector<std::string> failures;        // "FILE: why it cannot be values"
 };
 
-// For files that the user says are values, and that were added to `documents`: the releases that
-// they declare, after one that has all other files as its layers, in their order.
+// Surveys files that the user has specified as Helm values. They must already be in `documents`.
+// The result starts with one release whose layers are the plain values files, in their order, and
+// continues with the releases that the other files declare.
 [[nodiscard]] ValuesSurvey survey_values(std::span<const std::string> files, Documents& documents);
 
-// Names that link Tempo's files to others and do not say "tempo": may_concern_tempo() does not know
-// that a file with such a name in it has to be examined.
+// Returns names, such as those of mounted ConfigMaps, that link Tempo's files to other files but do
+// not contain "tempo". Pass them to may_concern_tempo(), which would otherwise skip those other
+// files.
 [[nodiscard]] std::vector<std::string> linking_names(std::span<const FileFacts> facts);
 
 }  // namespace tempo_admission::discovery

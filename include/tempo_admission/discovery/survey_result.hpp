@@ -1,4 +1,4 @@
-// All that the search of a repository finds.
+// The result of searching a repository for Tempo installations.
 #pragma once
 
 #include <set>
@@ -16,7 +16,7 @@ struct Survey {
   std::vector<Gap> unread;  // files that look like Tempo's and belong to no installation
   std::vector<Render> renders = {};
   ExternalReferences external_references = {};
-  // Hidden files that references lead to, and that were not given. They need not exist.
+  // Hidden files that are referenced but were not in the list of files. They may not exist.
   std::set<std::string> wanted = {};
 };
 

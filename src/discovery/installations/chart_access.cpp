@@ -27,11 +27,11 @@ namespace {
 
 constexpr const char* pod_name_label = "app.kubernetes.io/name";
 
-// The keys with which a chart leads to Tempo's own ports from outside the cluster.
+// A Helm value that exposes Tempo's own ports outside the cluster.
 struct ExposingKey {
   std::string_view path;
   std::string_view values = "true";
-  std::string_view only_with = {};  // another switch
+  std::string_view required_switch = {};  // a second value that must also be true
 };
 constexpr auto exposing_keys = std::to_array<ExposingKey>({
     {"ingress.enabled"},
@@ -51,9 +51,9 @@ class ChartAccess {
     const bool has_tokens =
         !members_at(values, "tenantsByName").empty() || !items_at(values, "tokens").empty();
     if (has_tokens && text_at_or(values, "backend", "gateway") == "gateway")
-      access_.shared.push_back({Kind::declaration, release_.place});
+      access_.shared_objects.push_back({Kind::declaration, release_.place});
     if (const auto name = text_at(values, "limits.configMap"); !name.empty())
-      access_.shared.push_back({Kind::limits, place_of(values, "limits.configMap"), name});
+      access_.shared_objects.push_back({Kind::limits, place_of(values, "limits.configMap"), name});
     if (text_at(values, "networkPolicy.enabled") != "true") return;
     const auto labels = members_at(values, "networkPolicy.tempoLabels");
     kube::LabelSelector pods = selector_for_labels(labels);
@@ -61,9 +61,9 @@ class ChartAccess {
       pods.requirements.push_back({pod_name_label, kube::SelectorOperator::in, {"tempo"}});
     const bool is_open =
         std::ranges::any_of(items_at(values, "networkPolicy.alsoFrom"), is_allow_all_peer);
-    access_.shared.push_back({is_open ? Kind::open_policy : Kind::network_policy,
-                              place_of(values, "networkPolicy.enabled"), "'networkPolicy.alsoFrom'",
-                              std::move(pods)});
+    access_.shared_objects.push_back({is_open ? Kind::open_policy : Kind::network_policy,
+                                      place_of(values, "networkPolicy.enabled"),
+                                      "'networkPolicy.alsoFrom'", std::move(pods)});
   }
 
   void add_tempo(const Value& values) {
@@ -74,13 +74,13 @@ class ChartAccess {
                                "-query-frontend-discovery", "-querier"})
       access_.tempo.services.insert(name + suffix);
     if (const std::string config = helm::token_gateway_config(values); !config.empty())
-      access_.own.push_back({classify_gateway(config), release_.place});
+      access_.own_objects.push_back({classify_gateway(config), release_.place});
     for (const ExposingKey& key : exposing_keys) add_if_exposed(values, key);
     for (const std::string routes : {"route", "queryFrontend.route"})
       for (const Member& route : members_at(values, routes))
         add_if_exposed(values, {routes + '.' + route.key + ".enabled"});
     for (const Value& object : items_at(values, "extraObjects"))
-      add_access_object(object, place_of(object, "kind"), access_.own);
+      add_access_object(object, place_of(object, "kind"), access_.own_objects);
   }
 
  private:
@@ -91,7 +91,8 @@ class ChartAccess {
     return release_.exposed.endpoints.front().name;
   }
 
-  // A value from a command line has no place of its own.
+  // Returns the location of the value at `path`. Falls back to the release's location, because a
+  // value from a command line has none.
   [[nodiscard]] Place place_of(const Value& values, std::string_view path) const {
     const Value* value = find_path(values, path);
     const Place place = value != nullptr ? documents_.place(*value) : Place();
@@ -106,9 +107,10 @@ class ChartAccess {
                      {"app.kubernetes.io/managed-by", "Helm"},
                      {"app.kubernetes.io/version", std::nullopt},
                      {"helm.sh/chart", std::nullopt}};
-    const std::string own = block + ".podLabels";
-    for (const char* path : {"global.commonLabels", "global.podLabels", "podLabels",
-                             "defaults.podLabels", "tempo.podLabels", own.c_str()})
+    const std::string component_labels_path = block + ".podLabels";
+    for (const char* path :
+         {"global.commonLabels", "global.podLabels", "podLabels", "defaults.podLabels",
+          "tempo.podLabels", component_labels_path.c_str()})
       for (const Member& label : members_at(values, path))
         labels[label.key] = text_at(label.value, "");
     access_.tempo.pods.push_back(std::move(labels));
@@ -116,8 +118,9 @@ class ChartAccess {
 
   void add_if_exposed(const Value& values, const ExposingKey& key) {
     if (is_listed(text_at(values, key.path), key.values) &&
-        (key.only_with.empty() || text_at(values, key.only_with) == "true"))
-      access_.own.push_back({Kind::ingress, place_of(values, key.path), in_quotes(key.path)});
+        (key.required_switch.empty() || text_at(values, key.required_switch) == "true"))
+      access_.own_objects.push_back(
+          {Kind::ingress, place_of(values, key.path), in_quotes(key.path)});
   }
 
   const Installation& release_;
@@ -125,7 +128,8 @@ class ChartAccess {
   ReleaseAccess& access_;
 };
 
-// A variable or a parameter stands for one value, such as a password.
+// Returns whether the gap may conceal whole keys. An unknown variable or parameter affects only one
+// value, such as a password.
 bool may_hide_keys(const Gap& gap) {
   return gap.kind == GapKind::patch || (gap.kind == GapKind::values && gap.only_value.empty());
 }
@@ -147,11 +151,12 @@ ReleaseAccess read_release_access(const Installation& release, Documents& docume
   if (const Value* values = helm::find_tenants_chart_values(merged.values))
     chart.add_tenants_chart(*values);
   const Value none{};
-  const Value* own = find_path(merged.values.merged, merged.values.release.subchart);
-  const Value& values = own == nullptr ? none : *own;
-  const bool is_lone_tempo =
-      release.tool == Tool::values && release.chart.name.empty() && access.shared.empty();
-  if (is_lone_tempo || is_listed(helm::base_name(release.chart.name), "tempo tempo-distributed"))
+  const Value* subchart_values = find_path(merged.values.merged, merged.values.release.subchart);
+  const Value& values = subchart_values == nullptr ? none : *subchart_values;
+  const bool is_standalone_tempo =
+      release.tool == Tool::values && release.chart.name.empty() && access.shared_objects.empty();
+  if (is_standalone_tempo ||
+      is_listed(helm::base_name(release.chart.name), "tempo tempo-distributed"))
     chart.add_tempo(values);
   return access;
 }

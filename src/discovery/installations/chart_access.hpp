@@ -1,5 +1,5 @@
-// What Tempo's charts and tempo-tenants make of their values, as far as it decides who reaches
-// Tempo.
+// Derives from Helm values the objects that control access to Tempo. Covers Tempo's charts and
+// tempo-tenants.
 #pragma once
 
 #include <map>
@@ -15,23 +15,23 @@
 
 namespace tempo_admission::discovery {
 
-using PodLabels = std::map<std::string, std::optional<std::string>>;  // nullopt: any value
+using PodLabels = std::map<std::string, std::optional<std::string>>;  // nullopt matches any value
 
 struct TempoNetwork {
-  std::vector<PodLabels> pods = {};  // that take a tenant from a header
+  std::vector<PodLabels> pods = {};  // the pods that trust the tenant header
   std::set<std::string> services = {};
 };
 
 struct ReleaseAccess {
-  TempoNetwork tempo = {};             // without pods, the release has no Tempo
-  std::vector<AccessObject> own = {};  // they concern this release's Tempo, and no other
-  std::vector<AccessObject> shared = {};
-  bool is_complete = true;  // false: values are missing that may add or remove any of them
+  TempoNetwork tempo = {};                     // has no pods if the release does not run Tempo
+  std::vector<AccessObject> own_objects = {};  // apply only to this release's Tempo
+  std::vector<AccessObject> shared_objects = {};
+  bool is_complete = true;  // false if missing values could add or remove any of these objects
 };
 
 [[nodiscard]] ReleaseAccess read_release_access(const Installation& release, Documents& documents);
 
-// "tempo.fullname" of the charts' _helpers.tpl.
+// Computes the template "tempo.fullname" from the charts' _helpers.tpl.
 [[nodiscard]] std::string helm_fullname(std::string release_name, const yaml::Value& values);
 
 }  // namespace tempo_admission::discovery

@@ -21,8 +21,9 @@
 namespace tempo_admission::discovery {
 namespace {
 
-void correct(InstallationDraft& found, const Correction& comment, const std::string& file) {
-  Installation& installation = found.installation;
+void apply_correction(InstallationDraft& draft, const Correction& comment,
+                      const std::string& file) {
+  Installation& installation = draft.installation;
   const auto at = comment.value.find('@');
   const auto chart = comment.value.substr(0, at);
   if (comment.key == "chart" && installation.release && installs_tempo(chart)) {
@@ -30,7 +31,7 @@ void correct(InstallationDraft& found, const Correction& comment, const std::str
                                    at == std::string::npos ? "" : comment.value.substr(at + 1)};
     installation.release->is_chart_unknown = installation.needs_rendering = false;
     resolve_lgtm_subchart(*installation.release);
-    found.is_tempos = true;
+    draft.is_tempo = true;
   } else if (comment.key == "tempo-version" && tempo::parse_version(comment.value)) {
     installation.tempo_version = comment.value;
     for (WorkloadContainer& reader : installation.readers) {
@@ -47,43 +48,45 @@ void correct(InstallationDraft& found, const Correction& comment, const std::str
   }
 }
 
-std::vector<std::string> files_read_by(const InstallationDraft& found) {
-  const Installation& one = found.installation;
-  auto files = one.release ? files_of(*one.release) : std::vector<std::string>();
-  for (const TempoFile& file : one.files) files.push_back(file.file);
-  for (const WorkloadContainer& reader : one.readers) files.push_back(reader.place.file);
-  if (found.scope != nullptr && found.scope->root) files.push_back(found.scope->root->file);
+std::vector<std::string> files_read_by(const InstallationDraft& draft) {
+  const Installation& installation = draft.installation;
+  auto files = installation.release ? files_of(*installation.release) : std::vector<std::string>();
+  for (const TempoFile& file : installation.files) files.push_back(file.file);
+  for (const WorkloadContainer& reader : installation.readers) files.push_back(reader.place.file);
+  if (draft.scope != nullptr && draft.scope->root) files.push_back(draft.scope->root->file);
   return files;
 }
 
-// A comment is for the next installation that its file declares, or else for the last one. In a
-// file that declares none, it is for all that read the file.
-void apply_corrections(const Repository& repository, std::vector<InstallationDraft>& all,
-                       std::vector<Gap>& unread) {
+// Applies each comment to the next installation that its file declares, or else to the last one. In
+// a file that declares no installation, the comment applies to all installations that read the
+// file.
+void apply_corrections(const Repository& repository, std::vector<InstallationDraft>& drafts,
+                       std::vector<Gap>& unread_files) {
   std::map<std::string, std::multimap<std::uint32_t, InstallationDraft*>>
-      declaring;  // by file and line
-  std::map<std::string, std::set<InstallationDraft*>> reading;
-  for (InstallationDraft& one : all) {
-    declaring[one.installation.place.file].emplace(one.installation.place.line, &one);
-    for (const std::string& file : files_read_by(one)) reading[file].insert(&one);
+      declared_in_file;  // by file and line
+  std::map<std::string, std::set<InstallationDraft*>> readers_of_file;
+  for (InstallationDraft& draft : drafts) {
+    declared_in_file[draft.installation.place.file].emplace(draft.installation.place.line, &draft);
+    for (const std::string& file : files_read_by(draft)) readers_of_file[file].insert(&draft);
   }
   for (const FileFacts& facts : repository.facts) {
     for (const Correction& comment : facts.corrections) {
-      const auto& own = declaring[facts.file];
-      const auto next = own.lower_bound(comment.line);
-      const auto meant = own.empty()
-                             ? reading[facts.file]
-                             : std::set{(next == own.end() ? std::prev(next) : next)->second};
-      for (InstallationDraft* one : meant) correct(*one, comment, facts.file);
-      if (meant.empty())
-        unread.push_back({{facts.file, comment.line},
-                          "no installation reads the file with this comment",
-                          GapKind::file});
+      const auto& drafts_by_line = declared_in_file[facts.file];
+      const auto next = drafts_by_line.lower_bound(comment.line);
+      const auto targets =
+          drafts_by_line.empty()
+              ? readers_of_file[facts.file]
+              : std::set{(next == drafts_by_line.end() ? std::prev(next) : next)->second};
+      for (InstallationDraft* draft : targets) apply_correction(*draft, comment, facts.file);
+      if (targets.empty())
+        unread_files.push_back({{facts.file, comment.line},
+                                "no installation reads the file with this comment",
+                                GapKind::file});
     }
   }
 }
 
-void describe_chart(Installation& installation) {
+void finalize_chart(Installation& installation) {
   if (installation.needs_rendering) {
     installation.release.reset();
     installation.gaps = {unknown_chart_gap(installation.place)};
@@ -107,22 +110,24 @@ void describe_chart(Installation& installation) {
 
 }  // namespace
 
-// Two clusters that deploy one directory are told apart by their own kustomizations.
-void finalize_drafts(std::vector<InstallationDraft>& found, const Repository& repository,
-                     std::vector<Gap>& unread) {
-  apply_corrections(repository, found, unread);
-  std::erase_if(found, [](const InstallationDraft& one) { return !one.is_tempos; });
-  std::map<std::string, std::set<const Scope*>> scopes;  // by place
-  for (const InstallationDraft& one : found)
-    scopes[one.installation.place.text()].insert(one.scope);
-  for (InstallationDraft& one : found) {
-    Installation& installation = one.installation;
-    one.declared = installation.place;
-    if (scopes[installation.place.text()].size() > 1 && one.scope && one.scope->root)
-      installation.place = *one.scope->root;
-    // A release has its namespace in its recipe.
-    if (!installation.release) installation.place.namespace_name = one.declared.namespace_name;
-    describe_chart(installation);
+// If two clusters deploy the same directory, each installation is located at its cluster's
+// kustomization, so that the two can be distinguished.
+void finalize_drafts(std::vector<InstallationDraft>& drafts, const Repository& repository,
+                     std::vector<Gap>& unread_files) {
+  apply_corrections(repository, drafts, unread_files);
+  std::erase_if(drafts, [](const InstallationDraft& draft) { return !draft.is_tempo; });
+  std::map<std::string, std::set<const Scope*>> scopes;  // by installation location
+  for (const InstallationDraft& draft : drafts)
+    scopes[draft.installation.place.text()].insert(draft.scope);
+  for (InstallationDraft& draft : drafts) {
+    Installation& installation = draft.installation;
+    draft.declared_place = installation.place;
+    if (scopes[installation.place.text()].size() > 1 && draft.scope && draft.scope->root)
+      installation.place = *draft.scope->root;
+    // A Helm release keeps its namespace in its recipe instead.
+    if (!installation.release)
+      installation.place.namespace_name = draft.declared_place.namespace_name;
+    finalize_chart(installation);
   }
 }
 

@@ -1,4 +1,5 @@
-// An installation while it is being found, and the steps of a survey, in their order.
+// Declares `InstallationDraft`, an installation that is still being assembled, and the steps of
+// survey() in the order in which they run.
 #pragma once
 
 #include <set>
@@ -27,46 +28,51 @@ namespace tempo_admission::discovery {
 struct InstallationDraft {
   Installation installation;
   const Scope* scope = nullptr;
-  bool is_tempos = true;  // by its chart, or by settings that only Tempo has
+  bool is_tempo = true;  // the chart or a Tempo-specific setting identifies Tempo
   std::vector<ServiceEndpoint> endpoints = {};
-  Address config = {};  // of the tempo.yaml of its readers
-  Place declared = {};  // its place before finish()
-  // The ConfigMap that it stands for, if no container reads it.
+  Address config = {};        // the tempo.yaml that the containers read
+  Place declared_place = {};  // the installation's location before finalize_drafts()
+  // The ConfigMap that this draft represents, if no container mounts it.
   const ConfigObject* unmounted_config_map = nullptr;
 };
 
-// Containers of one version that share a tempo.yaml are one installation. So is a ConfigMap with
-// Tempo's label and files that no container reads. Adds the files that they read to `used`.
+// Returns one draft for each group of containers that share a Tempo version and a tempo.yaml. Also
+// returns one for each ConfigMap with Tempo's label and files that no container mounts. Adds the
+// files that the containers read to `used_files`.
 [[nodiscard]] std::vector<InstallationDraft> find_container_installations(
-    const Scopes& scopes, Repository& repository, std::set<std::string>& used);
+    const Scopes& scopes, Repository& repository, std::set<std::string>& used_files);
 
-// The releases of all charts. Values that nothing refers to make one more release of the chart that
-// they are most likely for. Reads no values, and adds the files that hold them to `used`.
+// Returns a draft for each Helm release, whatever its chart. Values that nothing refers to become
+// an additional release of the most likely chart. Adds the values files to `used_files`, but does
+// not merge them.
 [[nodiscard]] std::vector<InstallationDraft> find_release_installations(
-    const Scopes& scopes, Repository& repository, std::set<std::string>& used);
+    const Scopes& scopes, Repository& repository, std::set<std::string>& used_files);
 
-// Gives each tempo.yaml that no container reads the overrides file that it names, if exactly one of
-// that name is in its release and on its path. That file is then no installation of its own.
-void pair_unmounted_files(std::vector<InstallationDraft>& found, Documents& documents);
+// Pairs each unmounted tempo.yaml with the overrides file that it refers to. There must be exactly
+// one file of that name in the same release and in the same, a parent or a child directory. The
+// draft of a paired overrides file is removed.
+void pair_unmounted_files(std::vector<InstallationDraft>& drafts, Documents& documents);
 
-// Applies the comments that correct a guess, keeps Tempo's installations, gives each its place and
-// notes unknown charts. A comment that is for none is added to `unread`.
-void finalize_drafts(std::vector<InstallationDraft>& found, const Repository& repository,
-                     std::vector<Gap>& unread);
+// Applies the `Correction` comments, removes the drafts that are not Tempo, sets each
+// installation's location, and adds gaps for unknown charts. A comment that applies to no
+// installation is reported in `unread_files`.
+void finalize_drafts(std::vector<InstallationDraft>& drafts, const Repository& repository,
+                     std::vector<Gap>& unread_files);
 
-// Describes the installation in each of its endpoints. A release gets only one bare endpoint,
-// because no chart is applied here.
-[[nodiscard]] ExposedServices describe_declared_services(const InstallationDraft& found,
+// Returns the installation's Services, with its settings copied into each endpoint. A Helm release
+// gets only one endpoint without settings, because its chart is not applied yet.
+[[nodiscard]] ExposedServices describe_declared_services(const InstallationDraft& draft,
                                                          Documents& documents);
 
-// Finishes the installations and adds them to `result`, with their exposed Services and the
-// addresses in all files.
-void finish_survey(std::vector<InstallationDraft> found, const Scopes& scopes,
+// Finalizes the drafts and moves them into `result`, together with their exposed Services and the
+// addresses found in all files.
+void finish_survey(std::vector<InstallationDraft> drafts, const Scopes& scopes,
                    Repository& repository, Survey& result);
 
-// As conclude(), but a chart of the user's own that has Tempo is an installation, too. One that
-// cannot be rendered gets a gap that says why, or what to run instead.
-void finish_survey_with_renders(std::vector<InstallationDraft> found, const Scopes& scopes,
+// Like finish_survey(), but also plans the renders, and treats a local chart that contains Tempo as
+// an installation. An installation that cannot be rendered gets a gap with the reason, or with a
+// command for the user to run.
+void finish_survey_with_renders(std::vector<InstallationDraft> drafts, const Scopes& scopes,
                                 const std::string& namespace_name, Repository& repository,
                                 Survey& result);
 

@@ -21,8 +21,8 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// kustomize takes each line "NAME=VALUE" as it is. Source: api/kv/kv.go.
-void add_lines_of_env(const std::string& file, Repository& repository, helm::Environment& data) {
+// kustomize takes each "NAME=VALUE" line literally. Source: api/kv/kv.go.
+void add_env_file(const std::string& file, Repository& repository, helm::Environment& data) {
   std::string_view text = repository.documents.text(file).value_or("");
   while (!text.empty()) {
     const auto line = without_blanks_around(take_line(text));
@@ -32,53 +32,57 @@ void add_lines_of_env(const std::string& file, Repository& repository, helm::Env
   }
 }
 
-// The `envs` of the generators that a kustomization has for this store.
-void add_generated_env(const std::string& kustomization, const ConfigObject& store,
+// Adds the variables from the `envs` files of the generators that create this object.
+void add_generated_env(const std::string& kustomization, const ConfigObject& config_object,
                        Repository& repository, helm::Environment& data) {
-  const char* list = store.name.starts_with("Secret/") ? "secretGenerator" : "configMapGenerator";
+  const char* list =
+      config_object.name.starts_with("Secret/") ? "secretGenerator" : "configMapGenerator";
   for (const Value& generator : items_at(repository.documents.root_value_of(kustomization), list)) {
-    if (text_at(generator, "name") != name_of(store.name)) continue;
+    if (text_at(generator, "name") != name_of(config_object.name)) continue;
     for (const Value& item : items_at(generator, "envs")) {
       const auto path = text_at(item, "");
-      const auto file = repository.names.from(directory_of(kustomization), path);
+      const auto file = repository.names.resolve(directory_of(kustomization), path);
       if (file.empty())
         data[helm::any_variable] += path;
       else
-        add_lines_of_env(file, repository, data);
+        add_env_file(file, repository, data);
     }
   }
 }
 
-void add_objects_of_env(const Value& values, std::set<std::string>& objects) {
-  for (const helm::DeclaredVariable& one :
+void collect_env_sources(const Value& values, std::set<std::string>& objects) {
+  for (const helm::DeclaredVariable& variable :
        helm::declared_variables(items_at(values, "extraEnvFrom"), items_at(values, "extraEnv")))
-    if (!one.object.empty()) objects.insert(one.object);
-  for (const Member& member : values.members) add_objects_of_env(member.value, objects);
+    if (!variable.object.empty()) objects.insert(variable.object);
+  for (const Member& member : values.members) collect_env_sources(member.value, objects);
 }
 
-// Only the values of a release that may have a reference are merged.
-std::set<std::string> objects_of_env(const Release& release, Documents& documents) {
+// Returns the ConfigMaps and Secrets from which the release loads environment variables. To save
+// time, merges the values only if one of their files contains "extraEnv".
+std::set<std::string> find_env_sources(const Release& release, Documents& documents) {
   const auto has_reference = [&](const std::string& file) {
     return has_any_word(documents.text(file).value_or(""), {"extraEnv"});
   };
   std::set<std::string> objects;
   if (std::ranges::any_of(files_of(release), has_reference))
-    add_objects_of_env(merge_values(release, documents).values.merged, objects);
+    collect_env_sources(merge_values(release, documents).values.merged, objects);
   return objects;
 }
 
 }  // namespace
 
-helm::Environment fingerprint_config_object(const ConfigObject* store, Repository& repository) {
-  if (store == nullptr) return helm::unknown_data();
+helm::Environment fingerprint_config_object(const ConfigObject* config_object,
+                                            Repository& repository) {
+  if (config_object == nullptr) return helm::unknown_data();
   helm::Environment data;
-  // The entries of a store lack what `envs` gives it, which is why it has a gap there.
-  for (const Gap& gap : store->origin.gaps)
+  // A generator's `envs` do not appear in `entries`. They leave a gap, which points to the
+  // kustomization.
+  for (const Gap& gap : config_object->origin.gaps)
     if (is_kustomization(gap.place.file))
-      add_generated_env(gap.place.file, *store, repository, data);
-  for (const Entry& entry : store->entries) {
+      add_generated_env(gap.place.file, *config_object, repository, data);
+  for (const Entry& entry : config_object->entries) {
     if (entry.is_replaced) continue;
-    const auto file = repository.source_of(entry);
+    const auto file = repository.source_file_of(entry);
     data[entry.key] = file.empty()
                           ? entry.fingerprint
                           : helm::fingerprint_of(repository.documents.text(file).value_or(""));
@@ -86,18 +90,19 @@ helm::Environment fingerprint_config_object(const ConfigObject* store, Repositor
   return data;
 }
 
-void add_config_object_fingerprints(InstallationDraft& found, const Scopes& scopes,
+void add_config_object_fingerprints(InstallationDraft& draft, const Scopes& scopes,
                                     Repository& repository) {
-  Installation& one = found.installation;
-  if (one.tool == Tool::tempo_operator)
-    one.storage_data = fingerprint_config_object(
-        scopes.store(one.storage_secret, {one.place}, *found.scope), repository);
-  if (!found.is_tempos || !one.release || !one.recipe) return;
-  Origin from{.place = one.place};
-  from.place.namespace_name = one.recipe->namespace_name;
-  for (const std::string& object : objects_of_env(*one.release, repository.documents))
-    if (const ConfigObject* store = scopes.store(object, from, *found.scope))
-      one.release->objects[object] = fingerprint_config_object(store, repository);
+  Installation& installation = draft.installation;
+  if (installation.tool == Tool::tempo_operator)
+    installation.storage_data = fingerprint_config_object(
+        scopes.find_config_object(installation.storage_secret, {installation.place}, *draft.scope),
+        repository);
+  if (!draft.is_tempo || !installation.release || !installation.recipe) return;
+  Origin origin{.place = installation.place};
+  origin.place.namespace_name = installation.recipe->namespace_name;
+  for (const std::string& object : find_env_sources(*installation.release, repository.documents))
+    if (const ConfigObject* config_object = scopes.find_config_object(object, origin, *draft.scope))
+      installation.release->objects[object] = fingerprint_config_object(config_object, repository);
 }
 
 }  // namespace tempo_admission::discovery

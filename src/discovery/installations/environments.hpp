@@ -1,4 +1,4 @@
-// The variables that a container can take from a ConfigMap or Secret.
+// Fingerprints the environment variables that a container can load from a ConfigMap or Secret.
 #pragma once
 
 #include "discovery/installations/draft.hpp"
@@ -9,12 +9,14 @@
 
 namespace tempo_admission::discovery {
 
-// Returns fingerprints by the keys of the store, which is null if it is not among the files.
-[[nodiscard]] helm::Environment fingerprint_config_object(const ConfigObject* store,
+// Returns a fingerprint for each key of the ConfigMap or Secret. Pass null for an object that is
+// not among the files; its data is then marked as unknown.
+[[nodiscard]] helm::Environment fingerprint_config_object(const ConfigObject* config_object,
                                                           Repository& repository);
 
-// Gives a release of one of Tempo's charts the data of the stores that its values refer to.
-void add_config_object_fingerprints(InstallationDraft& found, const Scopes& scopes,
+// Records fingerprints of the ConfigMaps and Secrets that a Tempo release loads through `extraEnv`
+// or `extraEnvFrom`, or of an operator resource's storage Secret.
+void add_config_object_fingerprints(InstallationDraft& draft, const Scopes& scopes,
                                     Repository& repository);
 
 }  // namespace tempo_admission::discovery

@@ -30,8 +30,8 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// The endings, or the whole names, of files in which people say what runs.
-constexpr std::string_view deploying_files =
+// The extensions, or whole names, of files that can deploy software.
+constexpr std::string_view deployment_file_types =
     "yaml yml json toml tf tfvars tofu hcl nomad bicep jsonnet libsonnet cue nix pkl k dhall bzl "
     "star sh bash zsh ps1 mk py ts js mjs go cs java kt groovy rb container service j2 tpl tmpl "
     "gotmpl tftpl makefile justfile jenkinsfile tiltfile earthfile dockerfile containerfile";
@@ -40,26 +40,29 @@ bool matches(std::string_view text, const RE2& expression) {
   return RE2::PartialMatch(re2::StringPiece(text.data(), text.size()), expression);
 }
 
-// Other people's code, documentation, tests and the files of update bots deploy nothing.
+// Returns whether a file with this name may deploy something. Excludes vendored code,
+// documentation, tests and the configuration of update bots.
 bool may_deploy(std::string_view file) {
-  static const RE2 of_others(
+  static const RE2 excluded_paths(
       R"((^|/)(node_modules|vendor|venv|site-packages|docs?|testdata)/|_test\.go$|[.-]lock\.|)"
       R"(renovate|dependabot|updatecli|jsonnetfile|mkdocs|\.md\.|(^|/)(package\.json$|test_\w+\.py$))",
       RE2::Latin1);
   const auto name = lower_case(name_of(file));
-  const bool is_known = is_listed(name.substr(name.rfind('.') + 1), deploying_files) ||
-                        name.starts_with("dockerfile.");
-  return is_known && !matches(file, of_others);
+  const bool has_deployment_type =
+      is_listed(name.substr(name.rfind('.') + 1), deployment_file_types) ||
+      name.starts_with("dockerfile.");
+  return has_deployment_type && !matches(file, excluded_paths);
 }
 
-// Recognizes a dashboard of Grafana, and a release that Helmfile leaves out.
+// Recognizes a Grafana dashboard, and a release that Helmfile does not install.
 bool deploys_nothing(std::string_view text) {
   return has_any_word(text, {"\"panels\"", "installed: false"});
 }
 
-// The number of the first line that names Tempo's chart or image outside of comments and links.
-// Where a variable is the chart, the bare name is enough, because a loop may put it there.
-std::optional<std::uint32_t> line_with_tempo(std::string_view text) {
+// Returns the number of the first line that mentions Tempo's chart or image outside comments and
+// links, or nullopt. If the file takes a chart's name from a variable, the bare name counts too,
+// because a loop may assign it to that variable.
+std::optional<std::uint32_t> find_line_mentioning_tempo(std::string_view text) {
   static const std::string name = R"((tempo|tempo-distributed|lgtm-distributed))";
   static const RE2 qualified(
       R"(((^|[\s"'`=(\[,]|:-)([\w-]+(\.[\w-]+)+(:\d+)?/([\w-]+/)*|[$\{]\S*/)?grafana(-community)?/|)"
@@ -68,25 +71,25 @@ std::optional<std::uint32_t> line_with_tempo(std::string_view text) {
           name + R"(([^\w./-]|$)|tempo/operations/jsonnet|/tempo\.libsonnet)",
       RE2::Latin1);
   static const RE2 bare(R"((^|[\s"'\[{(,]))" + name + R"(($|[\s"'\]}),]|:(\s|$)))", RE2::Latin1);
-  static const RE2 open_chart(
+  static const RE2 variable_chart(
       R"(\bchart(_ref)?["']?\s*[:=] *["']?([\w-]+/)?(\{\{|\$\{?(var|each|local)\.|\$\{?\w+\}?(["'\s]|$)|each\.)|)"
       R"(helm\s.*(install|upgrade)\s.*\s["']?[\w-]+/\$)",
       RE2::Latin1);
-  static const RE2 says_nothing(
+  static const RE2 irrelevant_line(
       R"(^\s*(#|//|/?\*|@?echo\s|(-\s+)?(description|namespace|datasource))|github\.com/grafana/tempo([^/]|$))",
       RE2::Latin1);
-  const bool has_open_chart = matches(text, open_chart);
+  const bool has_variable_chart = matches(text, variable_chart);
   for (std::uint32_t number = 1; !text.empty(); ++number) {
     auto line = take_line(text);
     line = line.substr(0, line.find(" # "));
-    if (!has_any_word(line, {"tempo", "lgtm-"}) || matches(line, says_nothing)) continue;
-    if (matches(line, qualified) || (has_open_chart && matches(line, bare))) return number;
+    if (!has_any_word(line, {"tempo", "lgtm-"}) || matches(line, irrelevant_line)) continue;
+    if (matches(line, qualified) || (has_variable_chart && matches(line, bare))) return number;
   }
   return std::nullopt;
 }
 
-// Other charts have some of these keys too, so such a file is listed instead of judged.
-bool has_values_of_tempo(const Value& top) {
+// Other charts also have some of these keys, so a matching file is only listed, not checked.
+bool has_possible_tempo_values(const Value& top) {
   return !is_object(top) &&
          (has_tempo_values(top) ||
           has_any_path(top, {"tempo.retention", "tempo.tempo", "tempo.storage.trace",
@@ -94,70 +97,80 @@ bool has_values_of_tempo(const Value& top) {
                              "tempo-distributed.ingester"}));
 }
 
-// What it declares was understood, even if that has led to no installation of its own.
+// Returns whether the file has a recognized declaration of Tempo. Such a file is accounted for,
+// even if it did not become a separate installation.
 bool declares_tempo(const Declarations& declared) {
-  const auto is_tempos = [](const auto& one) { return installs_tempo(one.chart.name); };
-  return std::ranges::any_of(declared.releases, is_tempos) ||
-         std::ranges::any_of(declared.sources, is_tempos) ||
+  const auto has_tempo_chart = [](const auto& declaration) {
+    return installs_tempo(declaration.chart.name);
+  };
+  return std::ranges::any_of(declared.releases, has_tempo_chart) ||
+         std::ranges::any_of(declared.sources, has_tempo_chart) ||
          std::ranges::any_of(declared.containers, &Container::is_clearly_tempo);
 }
 
-std::optional<Gap> leftover_in(const std::string& file, const Repository& repository) {
+std::optional<Gap> find_leftover_gap(const std::string& file, const Repository& repository) {
   const FileFacts& facts = repository.facts_of(file);
   if (declares_tempo(facts.declared)) return std::nullopt;
-  Documents once = repository.documents.with_empty_cache();
-  const auto text = once.text(file).value_or("");
+  Documents scratch_documents = repository.documents.with_empty_cache();
+  const auto text = scratch_documents.text(file).value_or("");
   if (!has_any_word(text, {"tempo", "lgtm-"}) && facts.content != Content::values)
     return std::nullopt;
   if (deploys_nothing(text)) return std::nullopt;
-  if (const auto line = line_with_tempo(text))
+  if (const auto line = find_line_mentioning_tempo(text))
     return Gap{{file, *line},
                "names Tempo's chart or image in a way that is not followed; check what it deploys",
                GapKind::file};
-  if (facts.file.empty() || facts.has_commands || !has_values_of_tempo(once.root_value_of(file)))
+  if (facts.file.empty() || facts.has_commands ||
+      !has_possible_tempo_values(scratch_documents.root_value_of(file)))
     return std::nullopt;
   return Gap{{file},
              "looks like Helm values for Tempo, but no release that uses them was found",
              GapKind::file};
 }
 
-// The search has read every YAML file that is not hidden, and has facts of those that say "tempo".
+// Returns true for a non-hidden YAML file without facts. The search has read all such files, and
+// kept facts for every one that mentions Tempo.
 bool is_ruled_out(const std::string& file, const Repository& repository) {
   return (file.ends_with(".yaml") || file.ends_with(".yml")) && !has_any_word('/' + file, {"/."}) &&
          repository.facts_of(file).file.empty();
 }
 
-void add_files_of(const Installation& one, std::set<std::string>& files) {
-  files.insert(one.place.file);
-  for (const TempoFile& file : one.files) files.insert(file.file);
-  for (const WorkloadContainer& reader : one.readers) files.insert(reader.place.file);
-  if (one.build) files.insert(one.build->files.begin(), one.build->files.end());
+void add_installation_files(const Installation& installation, std::set<std::string>& files) {
+  files.insert(installation.place.file);
+  for (const TempoFile& file : installation.files) files.insert(file.file);
+  for (const WorkloadContainer& reader : installation.readers) files.insert(reader.place.file);
+  if (installation.build)
+    files.insert(installation.build->files.begin(), installation.build->files.end());
 }
 
 }  // namespace
 
 std::optional<Place> mention_of_tempo(const std::string& file, const ReadFile& read) {
   const auto text = may_deploy(file) ? read(file) : std::nullopt;
-  const auto line = text && !deploys_nothing(*text) ? line_with_tempo(*text) : std::nullopt;
+  const auto line =
+      text && !deploys_nothing(*text) ? find_line_mentioning_tempo(*text) : std::nullopt;
   return line ? std::optional(Place{file, *line}) : std::nullopt;
 }
 
 void add_gaps_for_leftover_files(std::span<const Installation> installations,
-                                 std::set<std::string> taken, const Repository& repository,
-                                 std::vector<Gap>& unread) {
+                                 std::set<std::string> accounted_files,
+                                 const Repository& repository, std::vector<Gap>& unread_files) {
   std::set<std::string> listed_charts;
-  for (const Installation& one : installations) add_files_of(one, taken);
-  for (const Gap& gap : unread) {
-    taken.insert(gap.place.file);
+  for (const Installation& installation : installations)
+    add_installation_files(installation, accounted_files);
+  for (const Gap& gap : unread_files) {
+    accounted_files.insert(gap.place.file);
     listed_charts.insert(gap.place.file.substr(0, gap.place.file.rfind("templates/")));
   }
-  for (const std::string_view name : repository.names.below("")) {
+  for (const std::string_view name : repository.names.with_prefix("")) {
     const std::string file(name);
-    if (taken.contains(file) || is_ruled_out(file, repository) || !may_deploy(file)) continue;
-    auto gap = leftover_in(file, repository);
+    if (accounted_files.contains(file) || is_ruled_out(file, repository) || !may_deploy(file))
+      continue;
+    auto gap = find_leftover_gap(file, repository);
     if (!gap || is_in_vendored_chart(file, repository)) continue;
     const auto chart = find_chart_for_values(file, repository);
-    if (!chart || !listed_charts.contains(std::string(*chart))) unread.push_back(*std::move(gap));
+    if (!chart || !listed_charts.contains(std::string(*chart)))
+      unread_files.push_back(*std::move(gap));
   }
 }
 

@@ -1,5 +1,5 @@
-// Finds the signs of a Tempo that no installation accounts for, in whatever tool's files. Knows no
-// tool's language, and never quotes a file.
+// Finds signs of a Tempo deployment that no discovered installation accounts for. Searches files of
+// any language without parsing them, and never quotes their contents.
 #pragma once
 
 #include <set>
@@ -13,11 +13,11 @@
 
 namespace tempo_admission::discovery {
 
-// Adds a gap to `unread` for each file that has values for Tempo, or that deploys something and
-// names Tempo's chart or image. Left out are the files that are `taken`, that the installations
-// consist of, or that `unread` has already.
+// Adds a gap to `unread_files` for each file that has Helm values for Tempo, or that deploys
+// something and mentions Tempo's chart or image. Skips files that are in `accounted_files`, belong
+// to an installation, or are already in `unread_files`.
 void add_gaps_for_leftover_files(std::span<const Installation> installations,
-                                 std::set<std::string> taken, const Repository& repository,
-                                 std::vector<Gap>& unread);
+                                 std::set<std::string> accounted_files,
+                                 const Repository& repository, std::vector<Gap>& unread_files);
 
 }  // namespace tempo_admission::discovery

@@ -21,11 +21,11 @@ using Directories = std::multiset<std::string_view>;
 // The search does not recognize a values file with only one or two settings as Tempo's. Such a file
 // may still be the base of another, so a typical top-level key is enough here.
 bool may_be_values_for_tempo(const FileFacts& facts) {
-  const auto is_key_of_charts = [](std::string_view key) {
+  const auto is_chart_key = [](std::string_view key) {
     return is_one_of(key, {"ingester", "tempo", "tempo-distributed"});
   };
   return facts.content == Content::values ||
-         (facts.content == Content::other && std::ranges::any_of(facts.keys, is_key_of_charts));
+         (facts.content == Content::other && std::ranges::any_of(facts.keys, is_chart_key));
 }
 
 bool is_shared_directory(std::string_view directory) {
@@ -38,10 +38,10 @@ bool is_shared_directory(std::string_view directory) {
 
 // `directories` has one element for each values file, including the file in question.
 bool has_other_values_nearby(std::string_view directory, const Directories& directories) {
-  const auto own = directories.lower_bound(directory);
-  if (own == directories.end()) return true;
-  // In sorted order, the directory is followed by its repetitions and its subdirectories.
-  const auto next = std::next(own);
+  const auto found = directories.lower_bound(directory);
+  if (found == directories.end()) return true;
+  // In sorted order, a directory is followed by its duplicates and then by its subdirectories.
+  const auto next = std::next(found);
   if (next != directories.end() && next->starts_with(directory)) return true;
   while (!directory.empty()) {
     directory = parent_of(directory);

@@ -1,5 +1,5 @@
-// Which Tempo mounts the limits that a release of tempo-tenants renders. Knows nothing of what
-// tempo.yaml reads.
+// Determines which Tempo installation mounts the limits that a tempo-tenants release renders. Does
+// not check whether tempo.yaml refers to the mounted file.
 #pragma once
 
 #include <span>
@@ -10,15 +10,17 @@
 
 namespace tempo_admission::discovery {
 
-// Whether a file with values of the release has one of the words. It is cheaper than merging them.
-[[nodiscard]] bool values_files_contain(const Installation& one, helm::Words words,
+// Returns whether one of the release's values files contains one of `words`. This is cheaper than
+// merging the values.
+[[nodiscard]] bool values_files_contain(const Installation& installation, helm::Words words,
                                         Documents& documents);
 
-// Those of its containers, or those that its values add.
-[[nodiscard]] std::vector<Mount> mounts_of(const Installation& one, Documents& documents);
+// Returns the mounts of the installation's containers, and the `extraVolumeMounts` in its values.
+[[nodiscard]] std::vector<Mount> mounts_of(const Installation& installation, Documents& documents);
 
-// A Tempo gets the nearest release that renders a ConfigMap of that name in its namespace. It gets
-// none if two are equally near, or if that release has a nearer Tempo, which is another cluster's.
+// Links each installation that mounts a limits ConfigMap to the nearest release that renders the
+// ConfigMap in the same namespace. Adds no link if two releases are equally near, or if the release
+// has a nearer Tempo, which suggests that it belongs to another cluster.
 void add_mounted_limits(std::span<Installation> installations, Documents& documents);
 
 }  // namespace tempo_admission::discovery

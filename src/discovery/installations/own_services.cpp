@@ -16,41 +16,43 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// Empty if the Service selects the pods of any release.
-std::string release_selected_by(const Service& service) {
+// Returns the release name in the Service's selector, or an empty string if it has none.
+std::string selected_release_name(const Service& service) {
   constexpr std::string_view start = "app.kubernetes.io/instance=";
   for (const std::string& label : service.selector)
     if (label.starts_with(start)) return label.substr(start.size());
   return {};
 }
 
-// A target with a name follows the chart's own ports, which are checked anyway.
-helm::OwnService as_own_service(const Service& service) {
-  helm::OwnService own{service.name, service.selector};
+// Keeps only numeric target ports. A named target resolves to one of the chart's ports, which are
+// checked anyway.
+helm::OwnService to_own_service(const Service& service) {
+  helm::OwnService own_service{service.name, service.selector};
   for (const auto& [port, target] : service.targets)
-    if (const auto number = tempo::parse_port_number(target)) own.target_ports.insert(*number);
-  return own;
+    if (const auto number = tempo::parse_port_number(target))
+      own_service.target_ports.insert(*number);
+  return own_service;
 }
 
 }  // namespace
 
 void add_user_written_services(std::span<InstallationDraft> releases, const Scopes& scopes) {
   std::map<const Scope*, Nearest<Installation>> by_scope;
-  for (InstallationDraft& found : releases) {
-    Installation& one = found.installation;
-    if (!found.is_tempos || !one.release || !one.recipe) continue;
-    auto place = one.recipe->place;
-    place.namespace_name = one.recipe->namespace_name;
-    for (const std::string& name : {std::string(), one.recipe->name})
-      by_scope[found.scope].add(name, place, one);
+  for (InstallationDraft& draft : releases) {
+    Installation& installation = draft.installation;
+    if (!draft.is_tempo || !installation.release || !installation.recipe) continue;
+    auto place = installation.recipe->place;
+    place.namespace_name = installation.recipe->namespace_name;
+    for (const std::string& name : {std::string(), installation.recipe->name})
+      by_scope[draft.scope].add(name, place, installation);
   }
   scopes.for_each(&Declarations::services, [&](const Service& service, const Scope& scope) {
     const auto& place = service.origin.place;
-    Installation* one = by_scope[&scope].find(release_selected_by(service), place);
-    if (one == nullptr || service.selector.empty()) return;
-    // Outside of kustomize, a Service in another branch of the tree may be for another cluster.
-    if (scope.root || are_in_nested_directories(place.file, one->place.file))
-      one->release->own_services.push_back(as_own_service(service));
+    Installation* installation = by_scope[&scope].find(selected_release_name(service), place);
+    if (installation == nullptr || service.selector.empty()) return;
+    // Without kustomize, a Service in an unrelated directory may belong to another cluster.
+    if (scope.root || are_in_nested_directories(place.file, installation->place.file))
+      installation->release->own_services.push_back(to_own_service(service));
   });
 }
 

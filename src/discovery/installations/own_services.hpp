@@ -1,4 +1,4 @@
-// The Services that users write beside a release of one of Tempo's charts.
+// Finds the Services that users define in addition to those that a Tempo release renders.
 #pragma once
 
 #include <span>
@@ -8,8 +8,8 @@
 
 namespace tempo_admission::discovery {
 
-// Gives each Service to the nearest release of its namespace. Whether it selects that release's
-// pods depends on the values, and is left open.
+// Assigns each Service to the nearest release in its namespace. Does not check that the Service
+// selects the release's pods, because that depends on the values.
 void add_user_written_services(std::span<InstallationDraft> releases, const Scopes& scopes);
 
 }  // namespace tempo_admission::discovery

@@ -28,35 +28,39 @@ using FlawKind = ProvisioningFlaw::Kind;
 
 bool may_select(const kube::LabelSelector& selector, const PodLabels& labels) {
   using enum kube::SelectorOperator;
-  return std::ranges::all_of(selector.requirements, [&](const kube::SelectorRequirement& one) {
-    const auto label = labels.find(one.key);
-    if (label == labels.end()) return one.op == not_in || one.op == does_not_exist;
-    if (one.op == exists || one.op == does_not_exist) return one.op == exists;
-    return !label->second || is_one_of(*label->second, one.values) == (one.op == in);
-  });
+  return std::ranges::all_of(
+      selector.requirements, [&](const kube::SelectorRequirement& requirement) {
+        const auto label = labels.find(requirement.key);
+        if (label == labels.end())
+          return requirement.op == not_in || requirement.op == does_not_exist;
+        if (requirement.op == exists || requirement.op == does_not_exist)
+          return requirement.op == exists;
+        return !label->second ||
+               is_one_of(*label->second, requirement.values) == (requirement.op == in);
+      });
 }
 
-TempoNetwork network_of_workloads(const Installation& one) {
+TempoNetwork network_of_workloads(const Installation& installation) {
   TempoNetwork network;
-  for (const WorkloadContainer& reader : one.readers) {
+  for (const WorkloadContainer& reader : installation.readers) {
     PodLabels& labels = network.pods.emplace_back();
     for (const std::string& pair : reader.labels)
       labels[pair.substr(0, pair.find('='))] = pair.substr(pair.find('=') + 1);
   }
-  for (const ServiceEndpoint& endpoint : one.exposed.endpoints)
+  for (const ServiceEndpoint& endpoint : installation.exposed.endpoints)
     network.services.insert(endpoint.name);
   return network;
 }
 
-// A Tempo with the objects around it.
-struct SurroundedTempo {
+// A Tempo installation together with the access objects that are nearest to it.
+struct TempoWithAccess {
   Installation* installation = nullptr;
   TempoNetwork network;
   std::vector<AccessObject> objects = {};
   bool is_complete = true;
   Site site = site_of(*installation);
 
-  [[nodiscard]] bool is_concerned_by(const AccessObject& object) const {
+  [[nodiscard]] bool is_targeted_by(const AccessObject& object) const {
     if (!object.services.empty())
       return std::ranges::any_of(object.services,
                                  [&](const auto& name) { return network.services.contains(name); });
@@ -64,71 +68,78 @@ struct SurroundedTempo {
                                [&](const PodLabels& pod) { return may_select(object.pods, pod); });
   }
 
-  [[nodiscard]] bool has(ObjectKind kind) const {
-    return std::ranges::any_of(
-        objects, [&](const AccessObject& one) { return one.kind == kind && is_concerned_by(one); });
+  [[nodiscard]] bool has_object_of_kind(ObjectKind kind) const {
+    return std::ranges::any_of(objects, [&](const AccessObject& object) {
+      return object.kind == kind && is_targeted_by(object);
+    });
   }
 
   [[nodiscard]] bool has_gateway() const {
-    return has(ObjectKind::gateway) || has(ObjectKind::gateway_rules);
+    return has_object_of_kind(ObjectKind::gateway) || has_object_of_kind(ObjectKind::gateway_rules);
   }
 
-  // Values that nothing refers to may be one file of several.
-  [[nodiscard]] bool is_whole() const { return is_complete && installation->tool != Tool::values; }
+  // Returns whether all of the installation's values are known. A standalone values file may be
+  // only one layer of several.
+  [[nodiscard]] bool is_fully_known() const {
+    return is_complete && installation->tool != Tool::values;
+  }
 };
 
-struct PlacedObject {
+struct LocatedObject {
   AccessObject object;
   Site site;
-  bool is_complete = true;  // as in ReleaseAccess
+  bool is_complete = true;  // see ReleaseAccess::is_complete
 };
 
 bool is_network_policy(const AccessObject& object) {
   return object.kind == ObjectKind::network_policy || object.kind == ObjectKind::open_policy;
 }
 
-void find_open_pods(const SurroundedTempo& tempo, Provisioning& found) {
-  const auto open = std::ranges::find_if(tempo.network.pods, [&](const PodLabels& pod) {
-    return std::ranges::none_of(tempo.objects, [&](const AccessObject& one) {
-      return is_network_policy(one) && may_select(one.pods, pod);
+void report_unprotected_pods(const TempoWithAccess& tempo, Provisioning& provisioning) {
+  const auto unprotected_pod = std::ranges::find_if(tempo.network.pods, [&](const PodLabels& pod) {
+    return std::ranges::none_of(tempo.objects, [&](const AccessObject& object) {
+      return is_network_policy(object) && may_select(object.pods, pod);
     });
   });
-  if (open == tempo.network.pods.end()) return;
-  const auto name = open->find("app.kubernetes.io/name");
+  if (unprotected_pod == tempo.network.pods.end()) return;
+  const auto name = unprotected_pod->find("app.kubernetes.io/name");
   if (std::ranges::none_of(tempo.objects, is_network_policy))
-    found.flaws.push_back({FlawKind::no_network_policy, found.declarations.front()});
-  else if (tempo.is_whole())
-    found.flaws.push_back({FlawKind::unselected_pods, found.declarations.front(),
-                           name == open->end() ? "" : name->second.value_or("")});
+    provisioning.flaws.push_back({FlawKind::no_network_policy, provisioning.declarations.front()});
+  else if (tempo.is_fully_known())
+    provisioning.flaws.push_back({FlawKind::unselected_pods, provisioning.declarations.front(),
+                                  name == unprotected_pod->end() ? "" : name->second.value_or("")});
 }
 
-void find_ways_around_tokens(const SurroundedTempo& tempo) {
-  Provisioning& found = tempo.installation->provisioning;
-  if (found.declarations.empty()) return;
-  if (tempo.is_whole() && !tempo.has_gateway())
-    found.flaws.push_back({FlawKind::no_gateway, found.declarations.front()});
-  if (tempo.is_complete) find_open_pods(tempo, found);
-  for (const AccessObject& one : tempo.objects) {
-    if (!tempo.is_concerned_by(one)) continue;
-    if (one.kind == ObjectKind::open_policy)
-      found.flaws.push_back({FlawKind::open_policy, one.place, one.name});
-    if (one.kind == ObjectKind::ingress || one.kind == ObjectKind::external_service)
-      found.flaws.push_back({FlawKind::exposed, one.place, one.name});
+void report_token_bypasses(const TempoWithAccess& tempo) {
+  Provisioning& provisioning = tempo.installation->provisioning;
+  if (provisioning.declarations.empty()) return;
+  if (tempo.is_fully_known() && !tempo.has_gateway())
+    provisioning.flaws.push_back({FlawKind::no_gateway, provisioning.declarations.front()});
+  if (tempo.is_complete) report_unprotected_pods(tempo, provisioning);
+  for (const AccessObject& object : tempo.objects) {
+    if (!tempo.is_targeted_by(object)) continue;
+    if (object.kind == ObjectKind::open_policy)
+      provisioning.flaws.push_back({FlawKind::open_policy, object.place, object.name});
+    if (object.kind == ObjectKind::ingress || object.kind == ObjectKind::external_service)
+      provisioning.flaws.push_back({FlawKind::exposed, object.place, object.name});
   }
-  found.enforces_tokens =
-      tempo.is_whole() && tempo.has(ObjectKind::gateway_rules) && found.flaws.empty();
+  provisioning.enforces_tokens = tempo.is_fully_known() &&
+                                 tempo.has_object_of_kind(ObjectKind::gateway_rules) &&
+                                 provisioning.flaws.empty();
 }
 
-// Of a release, the values say later whether it reads what it mounts.
-bool may_read_overrides_in(const std::string& object, const Installation& one) {
+// Returns whether Tempo may read its overrides from `object`. Always true for a Helm release,
+// because that is decided later, from its values.
+bool may_read_overrides_from(const std::string& object, const Installation& installation) {
   const auto is_file = [&](const TempoFile& file) {
     return file.kind == Content::overrides && file.object == object;
   };
   const auto is_gap = [&](const Gap& gap) {
     return gap.source.starts_with(object + '/') || has_any_word(gap.path, {"$"});
   };
-  return one.release || one.config.empty() || std::ranges::any_of(one.files, is_file) ||
-         std::ranges::any_of(one.gaps, is_gap);
+  return installation.release || installation.config.empty() ||
+         std::ranges::any_of(installation.files, is_file) ||
+         std::ranges::any_of(installation.gaps, is_gap);
 }
 
 class ProvisioningSurvey {
@@ -140,73 +151,79 @@ class ProvisioningSurvey {
     objects_.push_back({object, {file, file, object.place.namespace_name}});
   }
 
-  void add(Installation& one) {
-    if (!one.release) {
-      if (!one.readers.empty() && one.tool != Tool::compose)
-        tempos_.push_back(
-            {.installation = &one,
-             .network = network_of_workloads(one),
-             .is_complete = std::ranges::count(one.gaps, GapKind::patch, &Gap::kind) == 0});
+  void add(Installation& installation) {
+    if (!installation.release) {
+      if (!installation.readers.empty() && installation.tool != Tool::compose)
+        tempos_.push_back({.installation = &installation,
+                           .network = network_of_workloads(installation),
+                           .is_complete = std::ranges::count(installation.gaps, GapKind::patch,
+                                                             &Gap::kind) == 0});
       return;
     }
-    ReleaseAccess access = read_release_access(one, documents_);
-    for (AccessObject& object : access.shared)
-      objects_.push_back({std::move(object), site_of(one), access.is_complete});
+    ReleaseAccess access = read_release_access(installation, documents_);
+    for (AccessObject& object : access.shared_objects)
+      objects_.push_back({std::move(object), site_of(installation), access.is_complete});
     if (!access.tempo.pods.empty())
-      tempos_.push_back({&one, std::move(access.tempo), std::move(access.own), access.is_complete});
+      tempos_.push_back({&installation, std::move(access.tempo), std::move(access.own_objects),
+                         access.is_complete});
   }
 
-  [[nodiscard]] bool has_teams() const {
-    return std::ranges::any_of(objects_, [](const PlacedObject& one) {
-      return one.object.kind == ObjectKind::declaration || one.object.kind == ObjectKind::limits;
+  [[nodiscard]] bool has_tenant_objects() const {
+    return std::ranges::any_of(objects_, [](const LocatedObject& located) {
+      return located.object.kind == ObjectKind::declaration ||
+             located.object.kind == ObjectKind::limits;
     });
   }
 
   void finish() {
-    for (const PlacedObject& one : objects_)
-      for (SurroundedTempo* tempo : nearest_to(one.site, tempos_))
-        tempo->objects.push_back(one.object);
-    for (const PlacedObject& one : objects_)
-      if (one.object.kind == ObjectKind::declaration) assign_declaration(one);
-    std::ranges::for_each(tempos_, find_ways_around_tokens);
-    for (const PlacedObject& one : objects_)
-      if (one.object.kind == ObjectKind::limits) follow_limits(one);
+    for (const LocatedObject& located : objects_)
+      for (TempoWithAccess* tempo : find_nearest(located.site, tempos_))
+        tempo->objects.push_back(located.object);
+    for (const LocatedObject& located : objects_)
+      if (located.object.kind == ObjectKind::declaration) assign_declaration(located);
+    std::ranges::for_each(tempos_, report_token_bypasses);
+    for (const LocatedObject& located : objects_)
+      if (located.object.kind == ObjectKind::limits) check_limits_are_read(located);
   }
 
  private:
-  // Of two Tempos that are equally near, the one with a gateway is meant.
-  void assign_declaration(const PlacedObject& declaration) {
-    const auto nearest = nearest_to(declaration.site, tempos_);
-    const bool has_gateway = std::ranges::any_of(nearest, &SurroundedTempo::has_gateway);
-    for (SurroundedTempo* tempo : nearest) {
+  // Assigns the declaration to the nearest installations. Among equally near ones, prefers those
+  // with a gateway.
+  void assign_declaration(const LocatedObject& declaration) {
+    const auto nearest = find_nearest(declaration.site, tempos_);
+    const bool has_gateway = std::ranges::any_of(nearest, &TempoWithAccess::has_gateway);
+    for (TempoWithAccess* tempo : nearest) {
       if (has_gateway && !tempo->has_gateway()) continue;
       tempo->installation->provisioning.declarations.push_back(declaration.object.place);
       tempo->is_complete &= declaration.is_complete;
     }
   }
 
-  // Limits in the wrong namespace are reported with the nearest Tempo of any.
-  void follow_limits(const PlacedObject& limits) {
-    const auto report = [&](FlawKind kind, const SurroundedTempo& tempo) {
+  // Reports a limits ConfigMap that Tempo does not read, or mounts with `subPath`. If the
+  // ConfigMap's namespace has no Tempo, the flaw is attached to the nearest Tempo in any namespace.
+  void check_limits_are_read(const LocatedObject& limits) {
+    const auto report = [&](FlawKind kind, const TempoWithAccess& tempo) {
       tempo.installation->provisioning.flaws.push_back(
           {kind, limits.object.place, limits.object.name});
     };
     const std::string object = "ConfigMap/" + limits.object.name;
-    for (const SurroundedTempo* tempo : nearest_to(limits.site, tempos_)) {
+    for (const TempoWithAccess* tempo : find_nearest(limits.site, tempos_)) {
       auto mounts = mounts_of(*tempo->installation, documents_);
       std::erase_if(mounts, [&](const Mount& mount) { return mount.object != object; });
       if (std::ranges::any_of(mounts, &Mount::is_sub_path)) report(FlawKind::frozen_limits, *tempo);
-      if (!tempo->is_whole() ||
-          (!mounts.empty() && may_read_overrides_in(object, *tempo->installation)))
+      if (!tempo->is_fully_known() ||
+          (!mounts.empty() && may_read_overrides_from(object, *tempo->installation)))
         return;
     }
-    const auto anywhere = nearest_to({limits.site.file, limits.site.last_values, {}}, tempos_);
-    if (!anywhere.empty()) report(FlawKind::unread_limits, *anywhere.front());
+    const auto nearest_in_any_namespace =
+        find_nearest({limits.site.file, limits.site.last_values, {}}, tempos_);
+    if (!nearest_in_any_namespace.empty())
+      report(FlawKind::unread_limits, *nearest_in_any_namespace.front());
   }
 
   Documents& documents_;
-  std::vector<PlacedObject> objects_;
-  std::vector<SurroundedTempo> tempos_;
+  std::vector<LocatedObject> objects_;
+  std::vector<TempoWithAccess> tempos_;
 };
 
 }  // namespace
@@ -214,13 +231,15 @@ class ProvisioningSurvey {
 void add_provisioning(std::span<Installation> installations, const Scopes& scopes,
                       Documents& documents) {
   ProvisioningSurvey survey(documents);
-  scopes.for_each(&Declarations::access, [&](auto& one, auto& scope) { survey.add(one, scope); });
-  const auto may_have_teams = [&](const Installation& one) {
-    return values_files_contain(one, {"tenantsByName", "access_policies", "otherTenants"},
+  scopes.for_each(&Declarations::access,
+                  [&](auto& access_object, auto& scope) { survey.add(access_object, scope); });
+  const auto may_declare_tenants = [&](const Installation& installation) {
+    return values_files_contain(installation, {"tenantsByName", "access_policies", "otherTenants"},
                                 documents);
   };
-  if (!survey.has_teams() && std::ranges::none_of(installations, may_have_teams)) return;
-  for (Installation& one : installations) survey.add(one);
+  if (!survey.has_tenant_objects() && std::ranges::none_of(installations, may_declare_tenants))
+    return;
+  for (Installation& installation : installations) survey.add(installation);
   survey.finish();
 }
 

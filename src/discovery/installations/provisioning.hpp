@@ -1,4 +1,5 @@
-// Which Tempo declared tokens and limits are for, and what keeps them from taking effect there.
+// Determines which installation the declared tokens and limits belong to, and what prevents them
+// from taking effect there.
 #pragma once
 
 #include <span>
@@ -9,8 +10,8 @@
 
 namespace tempo_admission::discovery {
 
-// Each object counts for the nearest Tempos of its namespace. Something counts as absent only if
-// all values are known.
+// Fills in each installation's `provisioning`. Each access object applies to the nearest
+// installations in its namespace. A missing object is reported only if all values are known.
 void add_provisioning(std::span<Installation> installations, const Scopes& scopes,
                       Documents& documents);
 

@@ -1,4 +1,5 @@
-// Follows the containers that run Tempo to the files that they read, and to their Services.
+// Builds installations from the containers that run Tempo, by finding the files that each container
+// reads and the Services that select it.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -33,18 +34,19 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// What a path in a container leads to: a file, the text of an entry, or neither.
+// The result of resolving a path in a container: a file, a ConfigMap or Secret entry, or neither.
 struct MountedFile {
-  std::string source = {};  // as the container names it, whether or not it is there
+  std::string source = {};  // the mount's source, even if it is not among the files
   std::string file = {};
-  const ConfigObject* store = nullptr;
+  const ConfigObject* config_object = nullptr;
   const Entry* entry = nullptr;
 
   explicit operator bool() const { return !file.empty() || entry != nullptr; }
 };
 
-// The rest of `path` below the mount, or the mount's own source; nullopt if it is elsewhere.
-std::optional<std::string> source_of(const Mount& mount, std::string_view path) {
+// Translates `path` in the container to the corresponding key or path in the mount's source.
+// Returns nullopt if `path` is outside the mount.
+std::optional<std::string> path_in_mount_source(const Mount& mount, std::string_view path) {
   std::string directory = normalize_path('/' + mount.path);
   if (path == directory) return mount.source;
   if (directory != "/") directory += '/';
@@ -53,7 +55,7 @@ std::optional<std::string> source_of(const Mount& mount, std::string_view path) 
   return mount.source.empty() ? std::string(path) : mount.source + '/' + std::string(path);
 }
 
-Gap missing_file(const Place& place, const std::string& path, const MountedFile& mounted) {
+Gap missing_file_gap(const Place& place, const std::string& path, const MountedFile& mounted) {
   if (path.empty()) return {place, "its command is not understood", GapKind::file};
   return {.place = place,
           .reason = "Tempo reads " + in_quotes(path) + ", which is not among the checked files",
@@ -62,8 +64,9 @@ Gap missing_file(const Place& place, const std::string& path, const MountedFile&
           .source = mounted.source};
 }
 
-// 0 if the target may be another container's.
-std::int64_t number_of(const std::string& target, const Container& container) {
+// Resolves a Service's `targetPort` to a port number. Returns 0 if the port may belong to another
+// container.
+std::int64_t resolve_target_port(const std::string& target, const Container& container) {
   for (const auto& [name, number] : container.ports)
     if (target == name || target == std::to_string(number)) return number;
   return container.reader.process.is_alone
@@ -71,152 +74,163 @@ std::int64_t number_of(const std::string& target, const Container& container) {
              : 0;
 }
 
-// Which ports of a container the Services of its scope send clients to.
+// An index of the Services that select each container, and of the ports that they target.
 class ServicePorts {
  public:
   explicit ServicePorts(const Scopes& scopes) {
     scopes.for_each(&Declarations::services, [this](const Service& service, const Scope& scope) {
       if (service.selector.empty()) return;
       services_[&scope].add(service.name, service.origin.place, service);
-      selecting_[{&scope, *service.selector.begin()}].insert(service.name);
+      names_by_label_[{&scope, *service.selector.begin()}].insert(service.name);
     });
-    scopes.for_each(&Declarations::containers, [this](const Container& one, const Scope& scope) {
-      if (!scope.root) unbuilt_.add(one.reader.process.name, one.origin.place, one);
+    scopes.for_each(&Declarations::containers, [this](const Container& container,
+                                                      const Scope& scope) {
+      if (!scope.root)
+        unbuilt_containers_.add(container.reader.process.name, container.origin.place, container);
     });
   }
 
-  // Adds the ports to which these Services lead to `ports`.
-  [[nodiscard]] std::vector<ServiceEndpoint> of(const Container& container, const Scope& scope,
-                                                std::vector<ExposedPort>& ports) const {
+  // Returns an endpoint for each Service that selects the container. Appends the targeted container
+  // ports to `ports`.
+  [[nodiscard]] std::vector<ServiceEndpoint> find_endpoints(const Container& container,
+                                                            const Scope& scope,
+                                                            std::vector<ExposedPort>& ports) const {
     if (container.tool == Tool::compose) return {{ServiceEndpoint::Kind::compose, container.name}};
     std::vector<ServiceEndpoint> endpoints;
-    for (const std::string& name : names_that_may_select(container, scope)) {
+    for (const std::string& name : candidate_service_names(container, scope)) {
       const Service* service = services_.at(&scope).find(name, container.origin.place);
       if (service == nullptr || !std::ranges::includes(container.reader.labels, service->selector))
         continue;
-      if (!scope.root && has_nearer_twin(container, service->origin.place)) continue;
-      endpoints.push_back(endpoint_of(*service, name, container, ports));
+      if (!scope.root && has_nearer_duplicate(container, service->origin.place)) continue;
+      endpoints.push_back(build_endpoint(*service, name, container, ports));
     }
     return endpoints;
   }
 
-  // The Services that select by at least one of the container's labels.
-  [[nodiscard]] std::set<std::string> names_that_may_select(const Container& container,
-                                                            const Scope& scope) const {
+  // Returns the names of the Services whose first selector label matches a label of the container.
+  [[nodiscard]] std::set<std::string> candidate_service_names(const Container& container,
+                                                              const Scope& scope) const {
     std::set<std::string> names;
     for (const std::string& label : container.reader.labels)
-      if (const auto found = selecting_.find({&scope, label}); found != selecting_.end())
+      if (const auto found = names_by_label_.find({&scope, label}); found != names_by_label_.end())
         names.insert(found->second.begin(), found->second.end());
     return names;
   }
 
-  // Adds the container's ports to which the Service leads to `ports`.
-  [[nodiscard]] static ServiceEndpoint endpoint_of(const Service& service, const std::string& name,
-                                                   const Container& container,
-                                                   std::vector<ExposedPort>& ports) {
+  // Builds the Service's endpoint, and appends the targeted container ports to `ports`.
+  [[nodiscard]] static ServiceEndpoint build_endpoint(const Service& service,
+                                                      const std::string& name,
+                                                      const Container& container,
+                                                      std::vector<ExposedPort>& ports) {
     ServiceEndpoint endpoint{.kind = service.is_headless ? ServiceEndpoint::Kind::headless
                                                          : ServiceEndpoint::Kind::cluster_ip,
                              .name = service.origin.prefix + name + service.origin.suffix,
                              .namespace_name = service.origin.place.namespace_name,
                              .pods = container.reader.process.replicas.value_or(1)};
-    std::set<std::int64_t> reached;
+    std::set<std::int64_t> target_ports;
     for (const auto& [port, target] : service.targets) {
-      const auto own_number = static_cast<std::int64_t>(parse_index(port).value_or(0));
-      const auto target_number = number_of(target, container);
-      endpoint.targets[own_number] = target_number;
-      if (target_number != 0) reached.insert(target_number);
+      const auto service_port = static_cast<std::int64_t>(parse_index(port).value_or(0));
+      const auto target_number = resolve_target_port(target, container);
+      endpoint.targets[service_port] = target_number;
+      if (target_number != 0) target_ports.insert(target_number);
     }
-    for (const auto number : reached)
+    for (const auto number : target_ports)
       ports.push_back({.number = number,
                        .by = "Service " + in_quotes(name),
                        .cluster_ip_name = service.is_headless ? "" : endpoint.name});
     return endpoint;
   }
 
-  // Whether a file outside of kustomize that is closer to the place defines the same workload.
-  [[nodiscard]] bool has_nearer_twin(const Container& container, const Place& place) const {
-    const Place& own = container.origin.place;
-    const Container* twin =
-        unbuilt_.find(container.reader.process.name, {place.file, 1, own.namespace_name});
-    return twin && path_closeness(twin->origin.place.file, place.file) >
-                       path_closeness(own.file, place.file);
+  // Returns whether a file outside any kustomize build defines the same workload, and is closer to
+  // `place` than the container's file is.
+  [[nodiscard]] bool has_nearer_duplicate(const Container& container, const Place& place) const {
+    const Place& container_place = container.origin.place;
+    const Container* duplicate = unbuilt_containers_.find(
+        container.reader.process.name, {place.file, 1, container_place.namespace_name});
+    return duplicate && path_closeness(duplicate->origin.place.file, place.file) >
+                            path_closeness(container_place.file, place.file);
   }
 
  private:
   std::map<const Scope*, Nearest<const Service>> services_;
-  // The names of the Services whose selector starts with a label.
-  std::map<std::pair<const Scope*, std::string>, std::set<std::string>> selecting_;
-  Nearest<const Container> unbuilt_;
+  // Service names, by scope and by the first label of the selector.
+  std::map<std::pair<const Scope*, std::string>, std::set<std::string>> names_by_label_;
+  Nearest<const Container> unbuilt_containers_;
 };
 
-// The containers that share a tempo.yaml.
-struct Tempo {
-  InstallationDraft found;
+// A group of containers that share a tempo.yaml, and so form one installation.
+struct ContainerGroup {
+  InstallationDraft draft;
   std::vector<const Container*> containers = {};
 };
 
-class ReaderSurvey {
+class ContainerSurvey {
  public:
-  ReaderSurvey(const Scopes& scopes, Repository& repository, std::set<std::string>& used)
-      : scopes_(scopes), repository_(repository), ports_(scopes), used_(used) {}
+  ContainerSurvey(const Scopes& scopes, Repository& repository, std::set<std::string>& used_files)
+      : scopes_(scopes), repository_(repository), ports_(scopes), used_files_(used_files) {}
 
   std::vector<InstallationDraft> run() {
-    scopes_.for_each(&Declarations::claims, [this](auto& one, auto& scope) {
-      claims_[&scope].add(one.volume, one.origin.place, one);
+    scopes_.for_each(&Declarations::claims, [this](auto& claim, auto& scope) {
+      claims_[&scope].add(claim.volume, claim.origin.place, claim);
     });
-    scopes_.for_each(&Declarations::containers,
-                     [this](auto& one, auto& scope) { add_container(one, one.origin, scope); });
-    scopes_.for_each(&Declarations::config_objects, [this](auto& one, auto& scope) {
-      if (!scope.root) add_variant(one);
+    scopes_.for_each(&Declarations::containers, [this](auto& container, auto& scope) {
+      add_container(container, container.origin, scope);
     });
-    scopes_.for_each(&Declarations::config_objects,
-                     [this](auto& one, auto& scope) { add_unread(one, scope); });
-    std::vector<InstallationDraft> found;
-    for (Tempo& tempo : tempos_) found.push_back(std::move(tempo.found));
-    return found;
+    scopes_.for_each(&Declarations::config_objects, [this](auto& config_object, auto& scope) {
+      if (!scope.root) add_cluster_variant(config_object);
+    });
+    scopes_.for_each(&Declarations::config_objects, [this](auto& config_object, auto& scope) {
+      add_unmounted_object(config_object, scope);
+    });
+    std::vector<InstallationDraft> drafts;
+    for (ContainerGroup& group : groups_) drafts.push_back(std::move(group.draft));
+    return drafts;
   }
 
  private:
-  // `source` is a key of the mount's object, or without an object a path among the files.
-  [[nodiscard]] MountedFile mounted_from(const Mount& mount, const std::string& source,
-                                         const Origin& origin, const Scope& scope) const {
+  // Looks up the file or entry behind a mount. `source` is a key of the mounted object, or a
+  // repository path if the mount has no object.
+  [[nodiscard]] MountedFile resolve_mount_source(const Mount& mount, const std::string& source,
+                                                 const Origin& origin, const Scope& scope) const {
     MountedFile mounted{.source = mount.object + '/' + source};
-    if (mount.object.empty()) mounted.file = repository_.names.from(source, "");
-    mounted.store = scopes_.store(mount.object, origin, scope);
-    mounted.entry = find_entry(mounted.store, source);
+    if (mount.object.empty()) mounted.file = repository_.names.resolve(source, "");
+    mounted.config_object = scopes_.find_config_object(mount.object, origin, scope);
+    mounted.entry = find_entry(mounted.config_object, source);
     if (mounted.entry != nullptr && !mounted.entry->generated_from.empty()) {
-      mounted.file = repository_.source_of(*mounted.entry);
+      mounted.file = repository_.source_file_of(*mounted.entry);
       if (mounted.file.empty()) mounted.entry = nullptr;
     }
     return mounted;
   }
 
-  // The deepest mount counts. A projected volume has several at one path.
-  [[nodiscard]] MountedFile find_mounted(const Container& container, std::string_view path,
-                                         const Origin& origin, const Scope& scope) const {
+  // Finds the file at `path` in the container. The mount with the longest matching path wins. A
+  // projected volume can have several mounts at the same path.
+  [[nodiscard]] MountedFile find_mounted_file(const Container& container, std::string_view path,
+                                              const Origin& origin, const Scope& scope) const {
     const auto absolute = normalize_path(
         '/' + (path.starts_with('/') ? "" : container.reader.process.directory + '/') +
         std::string(path));
     MountedFile best{.source = absolute};
     std::size_t depth = 0;
     for (const Mount& mount : container.reader.mounts) {
-      const auto source = source_of(mount, absolute);
-      const auto own_depth = normalize_path('/' + mount.path).size();
-      if (!source || own_depth < depth || (own_depth == depth && best)) continue;
-      depth = own_depth;
-      best = mounted_from(mount, *source, origin, scope);
+      const auto source = path_in_mount_source(mount, absolute);
+      const auto mount_depth = normalize_path('/' + mount.path).size();
+      if (!source || mount_depth < depth || (mount_depth == depth && best)) continue;
+      depth = mount_depth;
+      best = resolve_mount_source(mount, *source, origin, scope);
     }
     return best;
   }
 
-  // Every mounted object gets the flags, whichever of its keys the policy selects.
-  void add_store(const ConfigObject& store, Installation& installation) {
-    used_stores_.insert(&store);
-    for (const Entry& entry : store.entries) {
-      TempoFile file = entry.written;
+  // Adds the whole object to the installation's files, so that Tempo's flags are known for any key
+  // that the policy selects.
+  void add_config_object(const ConfigObject& config_object, Installation& installation) {
+    used_config_objects_.insert(&config_object);
+    for (const Entry& entry : config_object.entries) {
+      TempoFile file = entry.tempo_file;
       file.is_replaced = entry.is_replaced;
       if (entry.is_replaced)
-        used_.insert(repository_.source_of(entry));
+        used_files_.insert(repository_.source_file_of(entry));
       else
         file.key.clear();
       if (!file.file.empty() && std::ranges::count(installation.files, file) == 0)
@@ -224,14 +238,14 @@ class ReaderSurvey {
     }
   }
 
-  void add_gaps_of_store(const MountedFile& mounted, const Place& place,
-                         Installation& installation) {
-    const Origin& origin = mounted.store->origin;
+  void add_config_object_gaps(const MountedFile& mounted, const Place& place,
+                              Installation& installation) {
+    const Origin& origin = mounted.config_object->origin;
     append(installation.gaps, origin.gaps);
     const bool has_variables =
         mounted.entry->has_variables || has_any_word(text_of(mounted.file), {"${"});
-    const bool is_filled_in = origin.variables && origin.variables->has_braces;
-    if (has_variables && is_filled_in)
+    const bool is_substituted_by_flux = origin.variables && origin.variables->has_braces;
+    if (has_variables && is_substituted_by_flux)
       installation.gaps.push_back(
           {.place = place,
            .reason = "Flux fills in its variables; check what flux build prints",
@@ -240,7 +254,7 @@ class ReaderSurvey {
   }
 
   void add_file(const MountedFile& mounted, Content kind, Installation& installation) {
-    TempoFile file = mounted.entry != nullptr ? mounted.entry->written : TempoFile();
+    TempoFile file = mounted.entry != nullptr ? mounted.entry->tempo_file : TempoFile();
     if (!mounted.file.empty()) file.file = mounted.file;
     file.kind = kind;
     const std::string generated = mounted.file.empty() ? "" : mounted.source;
@@ -248,27 +262,30 @@ class ReaderSurvey {
     file.is_config_map = generated.starts_with("ConfigMap/");
     if (std::ranges::count(installation.files, file) > 0) return;
     const Place place = mounted.file.empty() ? mounted.entry->place : Place{mounted.file};
-    if (mounted.store != nullptr) add_gaps_of_store(mounted, place, installation);
-    used_.insert(mounted.file);
-    const auto add_unread_text = [&](const char* reason) {
+    if (mounted.config_object != nullptr) add_config_object_gaps(mounted, place, installation);
+    used_files_.insert(mounted.file);
+    const auto add_unread_file_gap = [&](const char* reason) {
       installation.gaps.push_back(
           {.place = place, .reason = reason, .kind = GapKind::file, .has_unread_settings = true});
     };
     if (repository_.facts_of(mounted.file).content == Content::unrendered)
-      add_unread_text("is a template; render it first");
+      add_unread_file_gap("is a template; render it first");
     else if (file.file.empty())
-      add_unread_text("its text is in a kustomization; check what kustomize build prints");
+      add_unread_file_gap("its text is in a kustomization; check what kustomize build prints");
     else
       installation.files.push_back(std::move(file));
   }
 
-  void add_other_files(Tempo& tempo, const MountedFile& config, const Origin& origin) {
-    Installation& installation = tempo.found.installation;
-    const Container& container = *tempo.containers.back();
+  void add_mounted_objects_and_overrides(ContainerGroup& group, const MountedFile& config,
+                                         const Origin& origin) {
+    Installation& installation = group.draft.installation;
+    const Container& container = *group.containers.back();
     for (const Mount& mount : container.reader.mounts) {
-      if (const ConfigObject* store = scopes_.store(mount.object, origin, *tempo.found.scope))
-        add_store(*store, installation);
-      if (!tempo.found.scope->root) by_store_.add(mount.object, container.origin.place, tempo);
+      if (const ConfigObject* config_object =
+              scopes_.find_config_object(mount.object, origin, *group.draft.scope))
+        add_config_object(*config_object, installation);
+      if (!group.draft.scope->root)
+        by_config_object_.add(mount.object, container.origin.place, group);
     }
     if (config) installation.config = text_of(config);
     installation.is_config_secret = config.source.starts_with("Secret/");
@@ -276,121 +293,134 @@ class ReaderSurvey {
     excerpt.add(tempo::overrides_path_field, find_overrides_path(installation.config));
     const tempo::Setting path =
         excerpt.effective_config({&container.reader.process, 1}).value(tempo::overrides_path_field);
-    if (!path.text.empty()) add_overrides(tempo, *path.as_written(), origin);
+    if (!path.text.empty()) add_overrides(group, *path.as_written(), origin);
   }
 
-  // Not every component mounts the tenants, so the first one that does says whether they are there.
-  void add_overrides(Tempo& tempo, const std::string& path, const Origin& origin) {
-    Installation& installation = tempo.found.installation;
-    const Container& container = *tempo.containers.back();
-    const MountedFile overrides = find_mounted(container, path, origin, *tempo.found.scope);
+  // Adds the overrides file, or a gap if it is missing. Not every component mounts the file, so the
+  // first container that does mount it decides whether it is missing.
+  void add_overrides(ContainerGroup& group, const std::string& path, const Origin& origin) {
+    Installation& installation = group.draft.installation;
+    const Container& container = *group.containers.back();
+    const MountedFile overrides = find_mounted_file(container, path, origin, *group.draft.scope);
     const auto is_unmounted = [&](const Gap& gap) { return gap.source == path; };
     const bool is_first =
-        tempo.containers.size() == 1 ||
+        group.containers.size() == 1 ||
         (overrides.source != path && std::erase_if(installation.gaps, is_unmounted) > 0);
     if (overrides && !overrides.source.starts_with("Secret/"))
       installation.overrides = text_of(overrides);
     if (overrides)
       add_file(overrides, Content::overrides, installation);
     else if (is_first)
-      installation.gaps.push_back(missing_file(container.origin.place, path, overrides));
+      installation.gaps.push_back(missing_file_gap(container.origin.place, path, overrides));
   }
 
-  // Without kustomize, a workload that several files define is that of several clusters.
+  // Finds the container's tempo.yaml. Without kustomize, a workload that is defined in several
+  // files runs in several clusters, so a ConfigMap that is closer to another definition is ignored.
   [[nodiscard]] MountedFile find_config(const Container& container, const Origin& origin,
                                         const Scope& scope) const {
     const auto path = container.reader.process.value_of("config.file");
     if (path.empty()) return {};
-    MountedFile config = find_mounted(container, path, origin, scope);
-    const bool is_others = !scope.root && &origin == &container.origin && config.store != nullptr &&
-                           ports_.has_nearer_twin(container, config.store->origin.place);
-    return is_others ? MountedFile{.source = config.source} : config;
+    MountedFile config = find_mounted_file(container, path, origin, scope);
+    const bool belongs_to_duplicate =
+        !scope.root && &origin == &container.origin && config.config_object != nullptr &&
+        ports_.has_nearer_duplicate(container, config.config_object->origin.place);
+    return belongs_to_duplicate ? MountedFile{.source = config.source} : config;
   }
 
-  // Each Compose file and each variant runs its own Tempo. Workloads that lack their file are taken
-  // for one if they are in one directory.
-  Tempo& tempo_of(const Container& container, const MountedFile& config, const Origin& origin,
-                  const Scope& scope) {
-    std::string where(config ? "" : directory_of(origin.place.file));
-    if (&origin != &container.origin || container.tool == Tool::compose) where = origin.place.file;
-    const auto [number, is_new] = numbers_.try_emplace(
-        {&scope, where, config.entry, config.entry ? "" : config.source, container.reader.tag},
-        tempos_.size());
-    if (!is_new) return tempos_[number->second];
+  // Returns the group to which the container belongs. Each Compose file, and each cluster's variant
+  // of a ConfigMap, gets a separate group. Workloads whose tempo.yaml is missing share a group if
+  // they are in the same directory.
+  ContainerGroup& find_or_create_group(const Container& container, const MountedFile& config,
+                                       const Origin& origin, const Scope& scope) {
+    std::string location(config ? "" : directory_of(origin.place.file));
+    if (&origin != &container.origin || container.tool == Tool::compose)
+      location = origin.place.file;
+    const auto [group_index, is_new] = group_indices_.try_emplace(
+        {&scope, location, config.entry, config.entry ? "" : config.source, container.reader.tag},
+        groups_.size());
+    if (!is_new) return groups_[group_index->second];
     Place place = origin.changed_at.value_or(origin.place);
-    if (config.store != nullptr) place = config.store->origin.changed_at.value_or(place);
-    return tempos_.emplace_back(Tempo{{{.place = std::move(place),
-                                        .tool = container.tool,
-                                        .name = container.name,
-                                        .chart = container.chart,
-                                        .tempo_version = container.reader.tag,
-                                        .build = container.origin.build},
-                                       &scope}});
+    if (config.config_object != nullptr)
+      place = config.config_object->origin.changed_at.value_or(place);
+    return groups_.emplace_back(ContainerGroup{{{.place = std::move(place),
+                                                 .tool = container.tool,
+                                                 .name = container.name,
+                                                 .chart = container.chart,
+                                                 .tempo_version = container.reader.tag,
+                                                 .build = container.origin.build},
+                                                &scope}});
   }
 
-  [[nodiscard]] helm::ObjectDataLookup data_seen_from(const Origin& origin,
-                                                      const Scope& scope) const {
+  [[nodiscard]] helm::ObjectDataLookup make_object_data_lookup(const Origin& origin,
+                                                               const Scope& scope) const {
     return [this, &origin, &scope](const std::string& object) {
-      return fingerprint_config_object(scopes_.store(object, origin, scope), repository_);
+      return fingerprint_config_object(scopes_.find_config_object(object, origin, scope),
+                                       repository_);
     };
   }
 
-  // `origin` is where the names of objects are looked up from.
+  // Adds the container to its group. ConfigMaps and Secrets are looked up relative to `origin`.
   void add_container(const Container& container, const Origin& origin, const Scope& scope) {
     const MountedFile config = find_config(container, origin, scope);
     const bool reads_config = config.file.empty()
                                   ? config.entry && config.entry->is_config
                                   : repository_.facts_of(config.file).content == Content::config;
     if (!container.is_clearly_tempo && !reads_config) return;
-    Tempo& tempo = tempo_of(container, config, origin, scope);
-    Installation& installation = tempo.found.installation;
-    tempo.containers.push_back(&container);
+    ContainerGroup& group = find_or_create_group(container, config, origin, scope);
+    Installation& installation = group.draft.installation;
+    group.containers.push_back(&container);
     WorkloadContainer& reader = installation.readers.emplace_back(container.reader);
-    helm::add_variables(container.variables, data_seen_from(origin, scope), reader.process);
+    helm::add_variables(container.variables, make_object_data_lookup(origin, scope),
+                        reader.process);
     for (auto& mounted : reader.process.file_systems)
       if (const VolumeClaim* claim = claims_[&scope].find(mounted.volume, origin.place))
         mounted.storage_class = claim->storage_class;
-    append(tempo.found.endpoints, ports_.of(container, scope, reader.process.ports));
+    append(group.draft.endpoints, ports_.find_endpoints(container, scope, reader.process.ports));
     if (config)
-      tempo.found.config =
-          config.file.empty() ? config.entry->layer.address.below("0") : Address{config.file};
+      group.draft.config =
+          config.file.empty() ? config.entry->layer.address.child("0") : Address{config.file};
     append(installation.gaps, container.origin.gaps);
-    if (!container.release.empty()) by_release_[&scope].add(container.release, origin.place, tempo);
+    if (!container.release.empty()) by_release_[&scope].add(container.release, origin.place, group);
     if (config)
       add_file(config, Content::config, installation);
-    else if (tempo.containers.size() == 1)
-      installation.gaps.push_back(missing_file(
+    else if (group.containers.size() == 1)
+      installation.gaps.push_back(missing_file_gap(
           origin.place, std::string(container.reader.process.value_of("config.file")), config));
-    add_other_files(tempo, config, origin);
+    add_mounted_objects_and_overrides(group, config, origin);
   }
 
-  // Without kustomize, each cluster's directory may have its own ConfigMap for the same workloads.
-  void add_variant(const ConfigObject& store) {
-    const Tempo* base =
-        used_stores_.contains(&store) ? nullptr : by_store_.find(store.name, store.origin.place);
+  // Without kustomize, each cluster's directory may have a separate ConfigMap for the same
+  // workloads. Adds those workloads again for such a ConfigMap.
+  void add_cluster_variant(const ConfigObject& config_object) {
+    const ContainerGroup* base =
+        used_config_objects_.contains(&config_object)
+            ? nullptr
+            : by_config_object_.find(config_object.name, config_object.origin.place);
     if (base == nullptr) return;
     for (const Container* container : std::vector(base->containers))
-      add_container(*container, store.origin, scopes_.all().back());
+      add_container(*container, config_object.origin, scopes_.all().back());
   }
 
-  void add_unread(const ConfigObject& store, const Scope& scope) {
-    if (used_stores_.contains(&store)) return;
-    const Place& place = store.origin.place;
-    Tempo* tempo = by_release_[&scope].find(store.release, place);
-    if (tempo != nullptr &&
-        (scope.root || are_in_nested_directories(tempo->found.installation.place.file, place.file)))
-      return add_store(store, tempo->found.installation);
-    // Under another name label, only the pairing of its files shows that a release is Tempo's.
-    if (!store.tempo_version && store.release.empty()) return;
-    tempos_.push_back({{.installation = {.place = place,
-                                         .name = std::string(name_of(store.name)),
-                                         .tempo_version = store.tempo_version.value_or(""),
-                                         .gaps = store.origin.gaps},
+  void add_unmounted_object(const ConfigObject& config_object, const Scope& scope) {
+    if (used_config_objects_.contains(&config_object)) return;
+    const Place& place = config_object.origin.place;
+    ContainerGroup* group = by_release_[&scope].find(config_object.release, place);
+    if (group != nullptr &&
+        (scope.root || are_in_nested_directories(group->draft.installation.place.file, place.file)))
+      return add_config_object(config_object, group->draft.installation);
+    // If the name label is not "tempo", the release counts as Tempo only if its files can be paired
+    // later.
+    if (!config_object.tempo_version && config_object.release.empty()) return;
+    groups_.push_back({{.installation = {.place = place,
+                                         .name = std::string(name_of(config_object.name)),
+                                         .tempo_version = config_object.tempo_version.value_or(""),
+                                         .gaps = config_object.origin.gaps},
                         .scope = &scope,
-                        .is_tempos = store.tempo_version.has_value(),
-                        .unmounted_config_map = &store}});
+                        .is_tempo = config_object.tempo_version.has_value(),
+                        .unmounted_config_map = &config_object}});
     // The object is checked in the namespace that kustomize gives it.
-    if (scope.root && store.tempo_version) add_store(store, tempos_.back().found.installation);
+    if (scope.root && config_object.tempo_version)
+      add_config_object(config_object, groups_.back().draft.installation);
   }
 
   [[nodiscard]] std::string_view text_of(const std::string& file) const {
@@ -404,15 +434,16 @@ class ReaderSurvey {
   const Scopes& scopes_;
   Repository& repository_;
   ServicePorts ports_;
-  std::set<std::string>& used_;
-  std::set<const ConfigObject*> used_stores_;
-  std::deque<Tempo> tempos_;
-  // By scope, the place of the lookup or the Compose file, the source of tempo.yaml and the tag.
+  std::set<std::string>& used_files_;
+  std::set<const ConfigObject*> used_config_objects_;
+  std::deque<ContainerGroup> groups_;
+  // Indices into `groups_`. The key is the scope, the file or directory of the lookup, the entry or
+  // source of tempo.yaml, and the image tag.
   std::map<std::tuple<const Scope*, std::string, const void*, std::string, std::string>,
            std::size_t>
-      numbers_;
-  Nearest<Tempo> by_store_;  // that its containers mount
-  std::map<const Scope*, Nearest<Tempo>> by_release_;
+      group_indices_;
+  Nearest<ContainerGroup> by_config_object_;  // by the objects that the containers mount
+  std::map<const Scope*, Nearest<ContainerGroup>> by_release_;
   std::map<const Scope*, Nearest<const VolumeClaim>> claims_;
 };
 
@@ -420,8 +451,8 @@ class ReaderSurvey {
 
 std::vector<InstallationDraft> find_container_installations(const Scopes& scopes,
                                                             Repository& repository,
-                                                            std::set<std::string>& used) {
-  return ReaderSurvey(scopes, repository, used).run();
+                                                            std::set<std::string>& used_files) {
+  return ContainerSurvey(scopes, repository, used_files).run();
 }
 
 }  // namespace tempo_admission::discovery

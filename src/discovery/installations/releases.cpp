@@ -1,4 +1,4 @@
-// Follows the references of releases to their charts and values.
+// Builds installations from Helm releases, by resolving the references to their charts and values.
 #include <algorithm>
 #include <deque>
 #include <functional>
@@ -38,377 +38,410 @@ bool has_values_for(const FileFacts& facts, const std::string& subchart) {
   return std::ranges::count(facts.keys, subchart.substr(0, subchart.find('.'))) > 0;
 }
 
-// Whether the release's chart is a path with a variable that may lead to this directory, and it has
-// values that are not in the chart.
+// Returns whether the release may install the chart in `directory` with extra values. That requires
+// a chart path with a variable that could expand to `directory`, and values from outside the chart.
 bool may_add_values_to(std::string_view directory, const ReleaseReference& release) {
-  const auto open = release.directory.find_first_of("${");
-  if (open == std::string::npos || !release.chart.repository.empty()) return false;
+  const auto variable_start = release.directory.find_first_of("${");
+  if (variable_start == std::string::npos || !release.chart.repository.empty()) return false;
   const auto is_outside = [](const LayerReference& layer) {
     return layer.by != By::chart_file || has_any_word(layer.name, {".."});
   };
-  return directory.find(normalize_path(release.directory.substr(0, open))) != directory.npos &&
+  return directory.find(normalize_path(release.directory.substr(0, variable_start))) !=
+             directory.npos &&
          std::ranges::any_of(release.layers, is_outside);
 }
 
-// A release with its chart, before its layers are looked for.
-struct Declared {
-  const ReleaseReference* own = nullptr;
+// A release and its chart, before its layers of values are resolved.
+struct DeclaredRelease {
+  const ReleaseReference* reference = nullptr;
   const Scope* scope = nullptr;
-  const ReleaseReference* chart = nullptr;  // in the repository, whose values come first
-  std::string chart_file = {};              // the Chart.yaml of any chart in the repository
+  const ReleaseReference* chart = nullptr;  // a local chart, whose values come first
+  std::string chart_file = {};              // the Chart.yaml, if the chart is local
 };
 
-class Resolver {
+class ReleaseResolver {
  public:
-  Resolver(const Scopes& scopes, Repository& repository, std::set<std::string>& used)
+  ReleaseResolver(const Scopes& scopes, Repository& repository, std::set<std::string>& used_files)
       : scopes_(scopes),
-        unbuilt_(scopes.all().back()),
+        unbuilt_scope_(scopes.all().back()),
         repository_(repository),
         charts_(find_local_charts(repository)),
-        used_(used) {}
+        used_files_(used_files) {}
 
   std::vector<InstallationDraft> run() {
     if (std::ranges::any_of(repository_.facts, &FileFacts::has_post_build))
-      undeployed_ = std::make_shared<const Variables>(Variables{.has_braces = true});
-    note_named_entries();
-    scopes_.for_each(&Declarations::releases,
-                     [this](auto& one, auto& scope) { declare(one, scope); });
-    for (const Declared& declared : declared_) add_release(declared);
-    scopes_.for_each(&Declarations::releases, [this](auto& one, auto& scope) {
-      if (is_patch(one)) add_patch(one, scope);
+      unknown_flux_variables_ = std::make_shared<const Variables>(Variables{.has_braces = true});
+    record_referenced_entries();
+    scopes_.for_each(&Declarations::releases, [this](auto& reference, auto& scope) {
+      record_declaration(reference, scope);
     });
-    scopes_.for_each(&Declarations::config_objects,
-                     [this](auto& one, auto& scope) { add_unused_values(one, scope); });
-    for (const FileFacts& facts : repository_.facts) add_environment(facts);
-    add_charts_alone();
-    for (InstallationDraft& one : found_) note_possible_installers(one.installation);
-    for (const FileFacts& facts : repository_.facts) add_sibling(facts);
-    return std::move(found_);
+    for (const DeclaredRelease& declared : declared_releases_) add_release(declared);
+    scopes_.for_each(&Declarations::releases, [this](auto& reference, auto& scope) {
+      if (is_patch(reference)) add_patch(reference, scope);
+    });
+    scopes_.for_each(&Declarations::config_objects, [this](auto& config_object, auto& scope) {
+      add_unused_values(config_object, scope);
+    });
+    for (const FileFacts& facts : repository_.facts) add_environment_values(facts);
+    add_charts_with_default_values();
+    for (InstallationDraft& draft : drafts_) add_gaps_for_possible_installers(draft.installation);
+    for (const FileFacts& facts : repository_.facts) add_sibling_values_file(facts);
+    return std::move(drafts_);
   }
 
  private:
-  void note_named_entries() {
+  void record_referenced_entries() {
     for (const FileFacts& facts : repository_.facts)
       for (const ReleaseReference& release : facts.declared.releases)
-        for (const LayerReference& layer : release.layers) named_entries_.insert(layer.name);
+        for (const LayerReference& layer : release.layers) referenced_entries_.insert(layer.name);
   }
 
-  // Patches find the release later by its name, and unused values by the objects that it names.
-  void add_release(const Declared& declared) {
-    const ReleaseReference& own = *declared.own;
-    found_.push_back(resolve(declared, own.origin));
-    by_name_.add(own.name, own.origin.place, declared);
-    if (declared.scope != &unbuilt_) return;
-    for (const LayerReference& layer : own.layers) {
+  // Resolves the release and indexes it, so that patches can later find it by name, and unused
+  // ConfigMaps by the objects that it references.
+  void add_release(const DeclaredRelease& declared) {
+    const ReleaseReference& reference = *declared.reference;
+    drafts_.push_back(build_draft(declared, reference.origin));
+    by_name_.add(reference.name, reference.origin.place, declared);
+    if (declared.scope != &unbuilt_scope_) return;
+    for (const LayerReference& layer : reference.layers) {
       if (layer.by != By::entry) continue;
       const std::string object = layer.name.substr(0, layer.name.rfind('/'));
-      by_store_.add(object, own.origin.place, declared);
+      by_config_object_.add(object, reference.origin.place, declared);
     }
   }
 
-  // An umbrella chart may have both of Tempo's charts.
-  void declare(const ReleaseReference& reference, const Scope& scope) {
+  // Records the release once for each Tempo chart that it installs. An umbrella chart may contain
+  // both of Tempo's charts.
+  void record_declaration(const ReleaseReference& reference, const Scope& scope) {
     if (is_patch(reference) && reference.tool == Tool::k3s)
       chart_configs_.add(reference.name, reference.origin.place, reference);
     if (reference.is_chart || is_patch(reference)) return;
     const auto chart_file = find_chart_file(reference, repository_.names);
     const auto charts = charts_.find(directory_of(chart_file));
     if (chart_file.empty() || charts == charts_.end())
-      return declared_.push_back({&reference, &scope, nullptr, chart_file});
+      return declared_releases_.push_back({&reference, &scope, nullptr, chart_file});
     for (const ReleaseReference& chart : charts->second) {
       installed_.insert(&chart);
-      declared_.push_back({&reference, &scope, &chart, chart_file});
+      declared_releases_.push_back({&reference, &scope, &chart, chart_file});
     }
   }
 
-  helm::ChartVersion chart_of(const ReleaseReference& reference, const Scope& scope,
-                              std::vector<Gap>& gaps) const {
-    Origin from = reference.origin;
-    if (!reference.source_namespace.empty()) from.place.namespace_name = reference.source_namespace;
-    if (const ChartSource* source = scopes_.source(reference.source, from, scope)) {
+  helm::ChartVersion resolve_chart(const ReleaseReference& reference, const Scope& scope,
+                                   std::vector<Gap>& gaps) const {
+    Origin origin = reference.origin;
+    if (!reference.source_namespace.empty())
+      origin.place.namespace_name = reference.source_namespace;
+    if (const ChartSource* source = scopes_.find_chart_source(reference.source, origin, scope)) {
       append(gaps, source->origin.gaps);
       return source->chart;
     }
     helm::ChartVersion chart = resolve_locked_version(reference, repository_, gaps);
-    if (const ChartSource* address = scopes_.source(reference.repository, from, scope))
-      chart.repository = address->chart.repository;
+    if (const ChartSource* repository_source =
+            scopes_.find_chart_source(reference.repository, origin, scope))
+      chart.repository = repository_source->chart.repository;
     return chart;
   }
 
-  [[nodiscard]] ChartRecipe recipe_of(const Declared& declared) const {
-    const ReleaseReference& own = *declared.own;
-    const auto here = directory_of(own.origin.place.file);
-    if (own.is_chart)
-      return {own.origin.place, {}, repository_.find_first_file(here, {"Chart.yaml"})};
-    std::vector<Gap> known;  // choose_chart() adds them
-    ChartRecipe recipe{
-        own.origin.place, chart_of(own, *declared.scope, known), declared.chart_file,
-        own.release_name.empty() ? own.name : own.release_name,
-        own.target_namespace.empty() ? own.origin.place.namespace_name : own.target_namespace};
-    if (own.chart.name.ends_with(".tgz"))
-      recipe.chart_file = find_file({By::any_file, own.chart.name}, own.origin.place.file);
-    else if (own.tool == Tool::kustomize && own.chart.repository.empty())
-      recipe.chart_file = repository_.names.from(here, "charts/" + own.chart.name + "/Chart.yaml");
+  [[nodiscard]] ChartRecipe build_recipe(const DeclaredRelease& declared) const {
+    const ReleaseReference& reference = *declared.reference;
+    const auto directory = directory_of(reference.origin.place.file);
+    if (reference.is_chart)
+      return {reference.origin.place, {}, repository_.find_first_file(directory, {"Chart.yaml"})};
+    std::vector<Gap> ignored_gaps;  // choose_chart() adds these gaps
+    ChartRecipe recipe{reference.origin.place,
+                       resolve_chart(reference, *declared.scope, ignored_gaps), declared.chart_file,
+                       reference.release_name.empty() ? reference.name : reference.release_name,
+                       reference.target_namespace.empty() ? reference.origin.place.namespace_name
+                                                          : reference.target_namespace};
+    if (reference.chart.name.ends_with(".tgz"))
+      recipe.chart_file =
+          find_file({By::any_file, reference.chart.name}, reference.origin.place.file);
+    else if (reference.tool == Tool::kustomize && reference.chart.repository.empty())
+      recipe.chart_file =
+          repository_.names.resolve(directory, "charts/" + reference.chart.name + "/Chart.yaml");
     return recipe;
   }
 
-  void choose_chart(const Declared& declared, InstallationDraft& found) const {
-    const ReleaseReference& reference = declared.chart ? *declared.chart : *declared.own;
-    Release& release = *found.installation.release;
-    release.chart = chart_of(reference, *declared.scope, found.installation.gaps);
+  void choose_chart(const DeclaredRelease& declared, InstallationDraft& draft) const {
+    const ReleaseReference& reference = declared.chart ? *declared.chart : *declared.reference;
+    Release& release = *draft.installation.release;
+    release.chart = resolve_chart(reference, *declared.scope, draft.installation.gaps);
     release.subchart = reference.subchart;
     release.conditions = {reference.condition};
     resolve_lgtm_subchart(release);
-    const bool is_own_chart = !declared.chart_file.empty() && declared.chart == nullptr;
-    const bool is_bitnamis = helm::base_name(release.chart.name) == "grafana-tempo";
-    found.installation.needs_rendering = is_own_chart || is_bitnamis;
-    found.is_tempos = is_bitnamis || installs_tempo(release.chart.name);
-    if (release.chart.name.empty() || is_own_chart) guess_chart(reference, found);
+    const bool is_local_chart = !declared.chart_file.empty() && declared.chart == nullptr;
+    const bool is_bitnami_chart = helm::base_name(release.chart.name) == "grafana-tempo";
+    draft.installation.needs_rendering = is_local_chart || is_bitnami_chart;
+    draft.is_tempo = is_bitnami_chart || installs_tempo(release.chart.name);
+    if (release.chart.name.empty() || is_local_chart) guess_chart(reference, draft);
   }
 
-  // Anybody may choose the name of a directory or an object, so "tempo" does not say which of
-  // Tempo's charts it is.
-  static void guess_chart(const ReleaseReference& reference, InstallationDraft& found) {
-    Release& release = *found.installation.release;
+  // Handles a release whose chart is unknown. Users name directories and objects freely, so "tempo"
+  // in a name suggests Tempo, but not which of its charts.
+  static void guess_chart(const ReleaseReference& reference, InstallationDraft& draft) {
+    Release& release = *draft.installation.release;
     const auto name = reference.source + reference.directory;
     release.is_chart_unknown = !says_tempo(name + ' ' + reference.name);
     release.chart = {};
     release.chart_directory = reference.directory;
     if (release.is_chart_unknown) release.chart.name = name.empty() ? reference.name : name;
-    found.is_tempos =
+    draft.is_tempo =
         !reference.layers.empty() && (installs_tempo(reference.name) || installs_tempo(name));
   }
 
-  // Flux puts a target namespace before the name. Whoever installs a Chart.yaml names its release.
-  static std::string name_in_helm(const ReleaseReference& own) {
-    if (own.is_chart) return {};
-    if (!own.release_name.empty()) return own.release_name;
-    const bool has_prefix = own.tool == Tool::flux && !own.target_namespace.empty();
-    return has_prefix ? own.target_namespace + '-' + own.name : own.name;
+  // Returns the release name that Helm uses. Flux prefixes it with the target namespace. Returns an
+  // empty string for a Chart.yaml, because the name is chosen when the chart is installed.
+  static std::string helm_release_name(const ReleaseReference& reference) {
+    if (reference.is_chart) return {};
+    if (!reference.release_name.empty()) return reference.release_name;
+    const bool has_prefix = reference.tool == Tool::flux && !reference.target_namespace.empty();
+    return has_prefix ? reference.target_namespace + '-' + reference.name : reference.name;
   }
 
-  // `origin` is where the names of objects are looked up from.
-  InstallationDraft resolve(const Declared& declared, const Origin& origin) {
-    const ReleaseReference& own = *declared.own;
-    InstallationDraft found{{.place = origin.changed_at.value_or(origin.place),
-                             .tool = own.tool,
-                             .name = own.name,
+  // Builds the draft for a release. ConfigMaps and Secrets are looked up relative to `origin`.
+  InstallationDraft build_draft(const DeclaredRelease& declared, const Origin& origin) {
+    const ReleaseReference& reference = *declared.reference;
+    InstallationDraft draft{{.place = origin.changed_at.value_or(origin.place),
+                             .tool = reference.tool,
+                             .name = reference.name,
                              .release = Release(),
-                             .recipe = recipe_of(declared),
-                             .build = own.origin.build},
+                             .recipe = build_recipe(declared),
+                             .build = reference.origin.build},
                             declared.scope};
-    choose_chart(declared, found);
-    found.installation.release->name = name_in_helm(own);
-    if (declared.chart) add_layers(*declared.chart, {}, origin, found);
-    add_layers(own, declared.chart_file, origin, found);
+    choose_chart(declared, draft);
+    draft.installation.release->name = helm_release_name(reference);
+    if (declared.chart) add_layers(*declared.chart, {}, origin, draft);
+    add_layers(reference, declared.chart_file, origin, draft);
     const ReleaseReference* config =
-        own.tool == Tool::k3s ? chart_configs_.find(own.name, origin.place) : nullptr;
-    if (config != nullptr && config != &own) {
+        reference.tool == Tool::k3s ? chart_configs_.find(reference.name, origin.place) : nullptr;
+    if (config != nullptr && config != &reference) {
       installed_.insert(config);
-      add_layers(*config, {}, origin, found);
+      add_layers(*config, {}, origin, draft);
     }
-    const Installation& installation = found.installation;
-    if (found.is_tempos && !installation.needs_rendering) note_directories(installation, own);
-    return found;
+    const Installation& installation = draft.installation;
+    if (draft.is_tempo && !installation.needs_rendering)
+      record_values_directories(installation, reference);
+    return draft;
   }
 
-  void note_directories(const Installation& installation, const ReleaseReference& own) {
+  void record_values_directories(const Installation& installation,
+                                 const ReleaseReference& reference) {
     for (const Layer& layer : installation.release->layers) {
       if (layer.address.document || layer.text) continue;
       const std::string directory(directory_of(layer.address.file));
       by_directory_.try_emplace(directory, *installation.release);
-      if (own.is_chart || !installation.gaps.empty()) with_unknown_readers_.insert(directory);
+      if (reference.is_chart || !installation.gaps.empty())
+        uncertain_directories_.insert(directory);
     }
   }
 
   [[nodiscard]] std::string find_file(const LayerReference& layer,
                                       std::string_view from_file) const {
     if (from_file.empty()) return {};
-    const auto here = directory_of(from_file);
-    if (!layer.within.empty())
-      if (auto file = find_file({layer.by, layer.within + layer.name}, from_file); !file.empty())
+    const auto directory = directory_of(from_file);
+    if (!layer.working_directory.empty())
+      if (auto file = find_file({layer.by, layer.working_directory + layer.name}, from_file);
+          !file.empty())
         return file;
-    auto file = layer.by == By::repository_file ? "" : repository_.names.from(here, layer.name);
+    auto file =
+        layer.by == By::repository_file ? "" : repository_.names.resolve(directory, layer.name);
     const bool may_be_from_root = layer.by == By::repository_file || layer.by == By::any_file;
-    return file.empty() && may_be_from_root ? repository_.names.resolve_from_root(here, layer.name)
-                                            : file;
+    return file.empty() && may_be_from_root
+               ? repository_.names.resolve_from_root(directory, layer.name)
+               : file;
   }
 
   void add_layers(const ReleaseReference& reference, std::string_view chart_file,
-                  const Origin& origin, InstallationDraft& found) {
-    if (reference.has_tempo_values) found.is_tempos = true;
-    const std::string& subchart = found.installation.release->subchart;
+                  const Origin& origin, InstallationDraft& draft) {
+    if (reference.has_tempo_values) draft.is_tempo = true;
+    const std::string& subchart = draft.installation.release->subchart;
     for (Gap gap : reference.origin.gaps) {
       gap.only_value = relative_to_subchart(gap.only_value, subchart);
-      found.installation.gaps.push_back(std::move(gap));
+      draft.installation.gaps.push_back(std::move(gap));
     }
-    for (const LayerReference& named : reference.layers) {
-      Layer layer = named.layer;
-      bool is_there = true;
-      if (named.by == By::content) {
+    for (const LayerReference& layer_reference : reference.layers) {
+      Layer layer = layer_reference.layer;
+      bool is_found = true;
+      if (layer_reference.by == By::content) {
         if (reference.tool == Tool::flux) layer.variables = variables_of(reference.origin);
-        found.installation.release->layers.push_back(std::move(layer));
-      } else if (named.by == By::entry) {
-        const auto slash = named.name.rfind('/');
-        const ConfigObject* store =
-            scopes_.store(named.name.substr(0, slash), origin, *found.scope);
-        is_there = store &&
-                   add_entry(*store, find_entry(store, named.name.substr(slash + 1)), layer, found);
+        draft.installation.release->layers.push_back(std::move(layer));
+      } else if (layer_reference.by == By::entry) {
+        const auto slash = layer_reference.name.rfind('/');
+        const ConfigObject* config_object =
+            scopes_.find_config_object(layer_reference.name.substr(0, slash), origin, *draft.scope);
+        is_found = config_object &&
+                   add_entry(*config_object,
+                             find_entry(config_object, layer_reference.name.substr(slash + 1)),
+                             layer, draft);
       } else {
-        is_there = add_file(
-            find_file(named, named.by == By::chart_file ? chart_file : reference.origin.place.file),
-            layer, found);
+        is_found = add_file(find_file(layer_reference, layer_reference.by == By::chart_file
+                                                           ? chart_file
+                                                           : reference.origin.place.file),
+                            layer, draft);
       }
-      // Even an optional object that is not in the repository may be in the cluster.
-      if (!is_there && !named.is_optional)
-        found.installation.gaps.push_back(
+      // Flux's optional `valuesFrom` also gets a gap, because the object may exist in the cluster.
+      if (!is_found && !layer_reference.is_optional)
+        draft.installation.gaps.push_back(
             {.place = reference.origin.place,
-             .reason = "its values " + in_quotes(named.name) +
+             .reason = "its values " + in_quotes(layer_reference.name) +
                        " are not among the files; the others are judged",
-             .only_value =
-                 relative_to_subchart(value_path_of_parameter(named.layer.parameter), subchart)});
+             .only_value = relative_to_subchart(
+                 value_path_of_parameter(layer_reference.layer.parameter), subchart)});
     }
   }
 
-  bool add_file(const std::string& file, Layer layer, InstallationDraft& found) {
+  bool add_file(const std::string& file, Layer layer, InstallationDraft& draft) {
     if (file.empty()) return false;
-    Release& release = *found.installation.release;
+    Release& release = *draft.installation.release;
     layer.address = {file};
     release.layers.push_back(std::move(layer));
-    used_.insert(file);
+    used_files_.insert(file);
     const bool is_chart_known = !release.chart.name.empty() && !release.is_chart_unknown;
     if (!is_chart_known && repository_.facts_of(file).content == Content::values)
-      found.is_tempos = true;
+      draft.is_tempo = true;
     return true;
   }
 
-  bool add_entry(const ConfigObject& store, const Entry* entry, Layer layer,
-                 InstallationDraft& found) {
+  bool add_entry(const ConfigObject& config_object, const Entry* entry, Layer layer,
+                 InstallationDraft& draft) {
     if (entry == nullptr) return false;
-    Installation& installation = found.installation;
+    Installation& installation = draft.installation;
     used_entries_.insert(entry);
-    named_entries_.insert(store.name + '/' + entry->key);
-    if (entry->has_tempo_values) found.is_tempos = true;
-    append(installation.gaps, store.origin.gaps);
-    if (store.origin.changed_at && found.scope->root) installation.place = *store.origin.changed_at;
-    Layer own = entry->layer;
-    own.parameter = std::move(layer.parameter);
-    own.typing = layer.typing;
-    own.variables = variables_of(store.origin);
+    referenced_entries_.insert(config_object.name + '/' + entry->key);
+    if (entry->has_tempo_values) draft.is_tempo = true;
+    append(installation.gaps, config_object.origin.gaps);
+    if (config_object.origin.changed_at && draft.scope->root)
+      installation.place = *config_object.origin.changed_at;
+    Layer entry_layer = entry->layer;
+    entry_layer.parameter = std::move(layer.parameter);
+    entry_layer.typing = layer.typing;
+    entry_layer.variables = variables_of(config_object.origin);
     if (!entry->generated_from.empty())
-      return add_file(repository_.source_of(*entry), std::move(own), found);
-    installation.release->layers.push_back(std::move(own));
+      return add_file(repository_.source_file_of(*entry), std::move(entry_layer), draft);
+    installation.release->layers.push_back(std::move(entry_layer));
     return true;
   }
 
-  // It may be for any release of its name, and other patches may come with it.
+  // Builds a draft for a patch that no kustomization applies. The draft is partial, because the
+  // patch may target any release with that name, and may be combined with other patches.
   void add_patch(const ReleaseReference& patch, const Scope& scope) {
     if (installed_.contains(&patch) || (patch.layers.empty() && patch.chart.version.empty()))
       return;
-    const Declared* base =
+    const DeclaredRelease* base =
         patch.name.empty() ? nullptr : by_name_.find(patch.name, patch.origin.place);
-    InstallationDraft& found =
-        found_.emplace_back(resolve(base ? *base : Declared{&patch, &scope}, patch.origin));
-    found.installation.gaps.push_back(
+    InstallationDraft& draft = drafts_.emplace_back(
+        build_draft(base ? *base : DeclaredRelease{&patch, &scope}, patch.origin));
+    draft.installation.gaps.push_back(
         {patch.origin.place, base
                                  ? "no kustomization applies this patch; it is judged as if one did"
                                  : "the release that this patch changes is not among the files"});
     if (base == nullptr) return;
     if (!patch.chart.version.empty())
-      found.installation.recipe->chart.version = found.installation.release->chart.version =
+      draft.installation.recipe->chart.version = draft.installation.release->chart.version =
           patch.chart.version;
-    add_layers(patch, {}, patch.origin, found);
+    add_layers(patch, {}, patch.origin, draft);
   }
 
-  // Without kustomize, each cluster's directory may have its own ConfigMap for one release.
-  void add_variant(const ConfigObject& store) {
+  // Without kustomize, each cluster's directory may have a separate ConfigMap for the same release.
+  // Adds the release again for such a ConfigMap.
+  void add_cluster_variant(const ConfigObject& config_object) {
     const auto is_used = [this](const Entry& entry) { return used_entries_.contains(&entry); };
-    const Declared* base = by_store_.find(store.name, store.origin.place);
-    if (base != nullptr && std::ranges::none_of(store.entries, is_used)) {
-      InstallationDraft found = resolve(*base, store.origin);
-      if (std::ranges::any_of(store.entries, is_used)) found_.push_back(std::move(found));
+    const DeclaredRelease* base =
+        by_config_object_.find(config_object.name, config_object.origin.place);
+    if (base != nullptr && std::ranges::none_of(config_object.entries, is_used)) {
+      InstallationDraft draft = build_draft(*base, config_object.origin);
+      if (std::ranges::any_of(config_object.entries, is_used)) drafts_.push_back(std::move(draft));
     }
   }
 
-  void add_unused_values(const ConfigObject& store, const Scope& scope) {
-    if (!scope.root) add_variant(store);
-    for (const Entry& entry : store.entries) {
-      // An overlay has replaced these values, or has taken them from its release.
-      const bool is_dropped = scope.root && named_entries_.contains(store.name + '/' + entry.key);
-      if (is_dropped) used_.insert(repository_.source_of(entry));
+  void add_unused_values(const ConfigObject& config_object, const Scope& scope) {
+    if (!scope.root) add_cluster_variant(config_object);
+    for (const Entry& entry : config_object.entries) {
+      // An overlay has replaced these values, or removed them from the release.
+      const bool is_dropped =
+          scope.root && referenced_entries_.contains(config_object.name + '/' + entry.key);
+      if (is_dropped) used_files_.insert(repository_.source_file_of(entry));
       const bool are_values = entry.key == "values.yaml" || entry.has_tempo_values;
       if (used_entries_.contains(&entry) || is_dropped || !are_values ||
           !entry.generated_from.empty())
         continue;
-      InstallationDraft found{{.place = store.origin.place,
+      InstallationDraft draft{{.place = config_object.origin.place,
                                .tool = Tool::values,
-                               .name = std::string(name_of(store.name)),
+                               .name = std::string(name_of(config_object.name)),
                                .release = Release()},
                               &scope,
                               false};
-      add_entry(store, &entry, {}, found);
-      found_.push_back(std::move(found));
+      add_entry(config_object, &entry, {}, draft);
+      drafts_.push_back(std::move(draft));
     }
   }
 
-  // A file below a chart that has values for its Tempo is deployed with the chart's values.yaml.
-  void add_environment(const FileFacts& values) {
+  // Treats a file inside a chart's directory that has values for the chart's Tempo as one
+  // environment, which is deployed on top of the chart's values.yaml.
+  void add_environment_values(const FileFacts& values) {
     auto directory = directory_of(values.file);
     while (!directory.empty() && repository_.find_first_file(directory, {"Chart.yaml"}).empty())
       directory = parent_of(directory);
     const auto charts = charts_.find(directory);
-    if (charts == charts_.end() || used_.contains(values.file) || values.is_compose ||
+    if (charts == charts_.end() || used_files_.contains(values.file) || values.is_compose ||
         values.file.substr(directory.size()) == "values.yaml")
       return;
     for (const ReleaseReference& chart : charts->second) {
       if (!has_values_for(values, chart.subchart)) continue;
       if (!has_any_word(values.file.substr(directory.size()), {"ci/", "test/", "tests/"}))
         overridden_.insert(&chart);
-      add_file(values.file, {}, found_.emplace_back(resolve({&chart, &unbuilt_}, {{values.file}})));
+      add_file(values.file, {},
+               drafts_.emplace_back(build_draft({&chart, &unbuilt_scope_}, {{values.file}})));
     }
   }
 
-  // values.yaml is deployed as it is if only tests override it, or if the file of an environment
-  // leaves Tempo alone.
-  void add_charts_alone() {
+  // Adds a draft for each local chart that is deployed with only its values.yaml. That is assumed
+  // if no release installs the chart, and either only tests override the values, or some
+  // environment's file does not change Tempo.
+  void add_charts_with_default_values() {
     for (const auto& [directory, charts] : charts_) {
-      const auto has_other =
-          std::ranges::any_of(repository_.names.below(directory + "values"), [&](auto file) {
+      const auto has_unused_values_file =
+          std::ranges::any_of(repository_.names.with_prefix(directory + "values"), [&](auto file) {
             return !is_listed(name_of(file), "values.yaml values.schema.json") &&
-                   !used_.contains(std::string(file));
+                   !used_files_.contains(std::string(file));
           });
       for (const ReleaseReference& chart : charts)
-        if (!installed_.contains(&chart) && (has_other || !overridden_.contains(&chart)))
-          found_.push_back(resolve({&chart, &unbuilt_}, chart.origin));
+        if (!installed_.contains(&chart) &&
+            (has_unused_values_file || !overridden_.contains(&chart)))
+          drafts_.push_back(build_draft({&chart, &unbuilt_scope_}, chart.origin));
     }
   }
 
-  // An ApplicationSet or a loop may install a chart that nothing names, with more values.
-  void note_possible_installers(Installation& one) const {
-    if (one.tool != Tool::umbrella_chart && one.tool != Tool::chart) return;
-    for (const Declared& declared : declared_)
-      if (one.recipe && may_add_values_to(directory_of(one.recipe->chart_file), *declared.own))
-        one.gaps.push_back({declared.own->origin.place,
-                            "may install this chart with more values, which are not followed"});
+  // Adds a gap to a local chart that an ApplicationSet or a loop may install with extra values,
+  // through a path that contains a variable.
+  void add_gaps_for_possible_installers(Installation& installation) const {
+    if (installation.tool != Tool::umbrella_chart && installation.tool != Tool::chart) return;
+    for (const DeclaredRelease& declared : declared_releases_)
+      if (installation.recipe &&
+          may_add_values_to(directory_of(installation.recipe->chart_file), *declared.reference))
+        installation.gaps.push_back(
+            {declared.reference->origin.place,
+             "may install this chart with more values, which are not followed"});
   }
 
-  void add_sibling(const FileFacts& values) {
-    const auto beside = by_directory_.find(directory_of(values.file));
-    if (beside == by_directory_.end() || used_.contains(values.file)) return;
-    Release release = beside->second;
-    // Only tempo-tenants has this key, so the file is not for a Tempo beside it.
+  void add_sibling_values_file(const FileFacts& values) {
+    const auto found = by_directory_.find(directory_of(values.file));
+    if (found == by_directory_.end() || used_files_.contains(values.file)) return;
+    Release release = found->second;
+    // Only tempo-tenants has this key, so the file does not belong to a Tempo release in the same
+    // directory.
     if (is_one_of("tenantsByName", values.keys) &&
         helm::base_name(release.chart.name) != helm::tenants_chart)
       return;
     if (values.is_compose || !(has_values_for(values, release.subchart) ||
                                (release.subchart.empty() && has_values_for(values, "tempo"))))
       return;
-    const Value* written = repository_.documents.find({values.file});
-    if (written != nullptr && release.subchart.empty() &&
-        helm::fits_other_chart(*written, helm::base_name(release.chart.name)))
+    const Value* sibling_values = repository_.documents.find({values.file});
+    if (sibling_values != nullptr && release.subchart.empty() &&
+        helm::fits_other_chart(*sibling_values, helm::base_name(release.chart.name)))
       return;
     release.layers.clear();
-    InstallationDraft found{
+    InstallationDraft draft{
         {.place = {values.file},
          .tool = Tool::values,
          .name = std::string(name_of(values.file)),
@@ -416,42 +449,44 @@ class Resolver {
          .gaps = {{{values.file},
                    "no Helm release refers to this file; it is judged with the chart of "
                    "the other values in its directory"}}},
-        &unbuilt_};
-    found.installation.gaps.front().is_unused_values_file =
-        !with_unknown_readers_.contains(beside->first);
-    add_file(values.file, {}, found_.emplace_back(std::move(found)));
+        &unbuilt_scope_};
+    draft.installation.gaps.front().is_unused_values_file =
+        !uncertain_directories_.contains(found->first);
+    add_file(values.file, {}, drafts_.emplace_back(std::move(draft)));
   }
 
   [[nodiscard]] std::shared_ptr<const Variables> variables_of(const Origin& origin) const {
-    return origin.variables ? origin.variables : undeployed_;
+    return origin.variables ? origin.variables : unknown_flux_variables_;
   }
 
   const Scopes& scopes_;
-  const Scope& unbuilt_;
+  const Scope& unbuilt_scope_;
   Repository& repository_;
   LocalCharts charts_;
-  std::set<std::string>& used_;
-  std::shared_ptr<const Variables> undeployed_;  // for what Flux deploys in a way that is not seen
-  std::deque<Declared> declared_;
-  Nearest<const Declared> by_name_;
-  Nearest<const Declared> by_store_;               // that has values for it
-  Nearest<const ReleaseReference> chart_configs_;  // of k3s
-  std::set<const ReleaseReference*> installed_;    // charts, and the HelmChartConfigs of releases
-  std::set<const ReleaseReference*> overridden_;   // charts, by the file of an environment
+  std::set<std::string>& used_files_;
+  // Used when the repository has Flux substitutions, but the deploying object is unknown.
+  std::shared_ptr<const Variables> unknown_flux_variables_;
+  std::deque<DeclaredRelease> declared_releases_;
+  Nearest<const DeclaredRelease> by_name_;
+  Nearest<const DeclaredRelease> by_config_object_;  // by the objects that hold their values
+  Nearest<const ReleaseReference> chart_configs_;    // k3s HelmChartConfigs
+  // The charts and HelmChartConfigs that some release uses.
+  std::set<const ReleaseReference*> installed_;
+  std::set<const ReleaseReference*> overridden_;  // charts that have an environment's values file
   std::set<const Entry*> used_entries_;
-  std::set<std::string> named_entries_;  // by any release or patch, as it is written
-  std::map<std::string, Release, std::less<>> by_directory_;  // of their values files
-  // Of those directories, the ones whose releases may read more files than the known ones.
-  std::set<std::string> with_unknown_readers_;
-  std::vector<InstallationDraft> found_;
+  std::set<std::string> referenced_entries_;  // the layer names in all releases and patches
+  std::map<std::string, Release, std::less<>> by_directory_;  // by the values files' directory
+  // The keys of `by_directory_` whose releases may read more files than are known.
+  std::set<std::string> uncertain_directories_;
+  std::vector<InstallationDraft> drafts_;
 };
 
 }  // namespace
 
 std::vector<InstallationDraft> find_release_installations(const Scopes& scopes,
                                                           Repository& repository,
-                                                          std::set<std::string>& used) {
-  return Resolver(scopes, repository, used).run();
+                                                          std::set<std::string>& used_files) {
+  return ReleaseResolver(scopes, repository, used_files).run();
 }
 
 }  // namespace tempo_admission::discovery

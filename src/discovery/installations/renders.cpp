@@ -1,4 +1,4 @@
-// Chooses the installations that the real tools have to render.
+// Selects the installations that Helm, kustomize or Compose must render, and plans those renders.
 #include <algorithm>
 #include <cstddef>
 #include <map>
@@ -31,25 +31,28 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// By Chart.yaml: the values files of its environments.
-using OwnCharts = std::map<std::string, std::set<std::string>>;
+// Maps each local chart's Chart.yaml to the values files of its environments.
+using ValuesFilesByChart = std::map<std::string, std::set<std::string>>;
 
-// The chart that the file belongs to; of a subchart, the one that vendors it.
-std::string chart_above(std::string_view file, const Repository& repository) {
-  std::string found;
-  for (auto at = directory_of(file);; at = parent_of(at)) {
-    auto chart = repository.find_first_file(at, {"Chart.yaml"});
-    if (!chart.empty() && (found.empty() || found.starts_with(std::string(at) + "charts/")))
-      found = std::move(chart);
-    if (at.empty()) return found;
+// Returns the Chart.yaml of the chart that contains the file, or an empty string. For a vendored
+// subchart, returns that of the parent chart.
+std::string find_enclosing_chart(std::string_view file, const Repository& repository) {
+  std::string enclosing_chart;
+  for (auto directory = directory_of(file);; directory = parent_of(directory)) {
+    auto chart = repository.find_first_file(directory, {"Chart.yaml"});
+    if (!chart.empty() && (enclosing_chart.empty() ||
+                           enclosing_chart.starts_with(std::string(directory) + "charts/")))
+      enclosing_chart = std::move(chart);
+    if (directory.empty()) return enclosing_chart;
   }
 }
 
-// Those with a template or values that look like Tempo's, and those with Tempo's image.
-OwnCharts own_charts(std::span<const Gap> unread, Repository& repository) {
-  OwnCharts charts;
-  for (const Gap& gap : unread) {
-    const auto chart = chart_above(gap.place.file, repository);
+// Returns the local charts whose templates or values look like Tempo's, or that use Tempo's image.
+ValuesFilesByChart find_local_tempo_charts(std::span<const Gap> unread_files,
+                                           Repository& repository) {
+  ValuesFilesByChart charts;
+  for (const Gap& gap : unread_files) {
+    const auto chart = find_enclosing_chart(gap.place.file, repository);
     const auto path = gap.place.file.substr(directory_of(chart).size());
     if (gap.is_of_unknown_chart && !path.starts_with("charts/"))
       charts[chart].insert(gap.place.file);
@@ -60,16 +63,17 @@ OwnCharts own_charts(std::span<const Gap> unread, Repository& repository) {
     if (name_of(facts.file) == "values.yaml" &&
         has_any_word(repository.documents.text(facts.file).value_or(""),
                      {"grafana/tempo\n", "grafana/tempo:", "grafana/tempo\"", "grafana/tempo'"}))
-      charts[chart_above(facts.file, repository)];
+      charts[find_enclosing_chart(facts.file, repository)];
   charts.erase("");
   return charts;
 }
 
-// As for an umbrella chart, values.yaml is deployed on its own if only tests override it.
-void add_environments(const std::string& chart, std::set<std::string> files,
-                      const Repository& repository, std::vector<InstallationDraft>& found) {
+// Adds a draft for each of the chart's values files. As with an umbrella chart, values.yaml alone
+// is also deployed if only tests override it.
+void add_environment_drafts(const std::string& chart, std::set<std::string> files,
+                            const Repository& repository, std::vector<InstallationDraft>& drafts) {
   const std::string directory(directory_of(chart));
-  for (const std::string_view file : repository.names.below(directory + "values"))
+  for (const std::string_view file : repository.names.with_prefix(directory + "values"))
     if (file.ends_with(".yaml") || file.ends_with(".yml")) files.emplace(file);
   files.erase(directory + "values.yaml");
   if (std::ranges::all_of(files, [&](auto& file) { return file.starts_with(directory + "ci/"); }))
@@ -77,131 +81,150 @@ void add_environments(const std::string& chart, std::set<std::string> files,
   for (const std::string& file : files) {
     Release release;
     if (file != chart) release.layers = {{.address = {file}}};
-    found.push_back({{.place = {file},
-                      .tool = Tool::chart,
-                      .release = std::move(release),
-                      .needs_rendering = true,
-                      .recipe = ChartRecipe{{chart}, {}, chart}}});
+    drafts.push_back({{.place = {file},
+                       .tool = Tool::chart,
+                       .release = std::move(release),
+                       .needs_rendering = true,
+                       .recipe = ChartRecipe{{chart}, {}, chart}}});
   }
 }
 
-// A subchart is rendered by its parent, and a chart on its own only if no release installs it.
-void add_own_charts(OwnCharts& charts, const Repository& repository,
-                    std::vector<InstallationDraft>& found) {
-  for (InstallationDraft& one : found) {
-    const auto& gaps = one.installation.gaps;
-    const auto parent = std::ranges::find(gaps, std::optional(Renderer::helm), &Gap::resolvable_by);
-    if (parent == gaps.end() || one.installation.tool > Tool::chart ||
-        one.installation.tool < Tool::umbrella_chart)
+// Adds drafts for the local charts that no release installs. A subchart is rendered through its
+// parent chart.
+void add_local_chart_drafts(ValuesFilesByChart& charts, const Repository& repository,
+                            std::vector<InstallationDraft>& drafts) {
+  for (InstallationDraft& draft : drafts) {
+    const auto& gaps = draft.installation.gaps;
+    const auto parent_gap =
+        std::ranges::find(gaps, std::optional(Renderer::helm), &Gap::resolvable_by);
+    if (parent_gap == gaps.end() || draft.installation.tool > Tool::chart ||
+        draft.installation.tool < Tool::umbrella_chart)
       continue;
-    charts[chart_above(parent->place.file, repository)];
-    one.installation.recipe.reset();
+    charts[find_enclosing_chart(parent_gap->place.file, repository)];
+    draft.installation.recipe.reset();
   }
-  OwnCharts alone = charts;
-  for (InstallationDraft& one : found) {
-    const auto& recipe = one.installation.recipe;
+  ValuesFilesByChart uninstalled_charts = charts;
+  for (InstallationDraft& draft : drafts) {
+    const auto& recipe = draft.installation.recipe;
     if (!recipe || !charts.contains(recipe->chart_file)) continue;
-    alone.erase(recipe->chart_file);
-    one.is_tempos = true;
+    uninstalled_charts.erase(recipe->chart_file);
+    draft.is_tempo = true;
   }
-  for (const auto& [chart, files] : alone) add_environments(chart, files, repository, found);
+  for (const auto& [chart, files] : uninstalled_charts)
+    add_environment_drafts(chart, files, repository, drafts);
 }
 
-// finish() forgets the values and the gaps of a chart that is not known.
-void complete_recipe(Installation& one) {
-  ChartRecipe& recipe = *one.recipe;
-  recipe.release = *one.release;
-  recipe.gaps = one.gaps;
+// Copies the values and gaps into the recipe, because finalize_drafts() discards them if the chart
+// is unknown.
+void complete_recipe(Installation& installation) {
+  ChartRecipe& recipe = *installation.recipe;
+  recipe.release = *installation.release;
+  recipe.gaps = installation.gaps;
   auto& layers = recipe.release.layers;
   std::ranges::stable_partition(layers, [](auto& layer) { return layer.parameter.empty(); });
   if (recipe.chart_file.empty()) return;
-  recipe.release.subchart.clear();  // its templates may read any value
+  recipe.release.subchart.clear();  // the local chart's templates may read any value
   if (!layers.empty() &&
       layers[0].address.file == std::string(directory_of(recipe.chart_file)) + "values.yaml")
-    layers.erase(layers.begin());  // Helm reads it as the defaults
+    layers.erase(layers.begin());  // Helm reads values.yaml as the defaults
 }
 
-bool is_partial(const Installation& one, const OwnCharts& charts, Documents& documents) {
-  if (!one.gaps.empty() || !one.release || !one.recipe) return !one.gaps.empty();
-  const MergedValues merged = merge_values(*one.release, documents);
+bool is_partial(const Installation& installation, const ValuesFilesByChart& charts,
+                Documents& documents) {
+  if (!installation.gaps.empty() || !installation.release || !installation.recipe)
+    return !installation.gaps.empty();
+  const MergedValues merged = merge_values(*installation.release, documents);
   return !merged.gaps.empty() ||
          (merged.is_enabled &&
-          (charts.contains(one.recipe->chart_file) || !installs_tempo(one.chart.name) ||
-           one.chart.version.empty() || !helm::is_recorded(one.chart) ||
+          (charts.contains(installation.recipe->chart_file) ||
+           !installs_tempo(installation.chart.name) || installation.chart.version.empty() ||
+           !helm::is_recorded(installation.chart) ||
            !helm::tenant_files(merged.values, documents.texts(), {.is_search = true})
                 .unread.empty()));
 }
 
-// A release needs kustomize only if it is not known what kustomize makes of its declaration.
-bool needs_build(const Installation& one) {
-  const auto& gaps = one.recipe ? one.recipe->gaps : one.gaps;
-  return one.build && (!one.recipe || std::ranges::count(gaps, std::optional(Renderer::kustomize),
-                                                         &Gap::resolvable_by) > 0);
+// Returns whether the installation needs a kustomize or Compose run. A Helm release needs one only
+// if kustomize's effect on its declaration is unknown.
+bool needs_build(const Installation& installation) {
+  const auto& gaps = installation.recipe ? installation.recipe->gaps : installation.gaps;
+  return installation.build &&
+         (!installation.recipe ||
+          std::ranges::count(gaps, std::optional(Renderer::kustomize), &Gap::resolvable_by) > 0);
 }
 
-Gap not_run(Place place, const std::string& tool, const std::string& command) {
+Gap manual_render_gap(Place place, const std::string& tool, const std::string& command) {
   return {std::move(place),
           "--render does not run " + tool + "; run: " + command + " | tempo-admission check -",
           GapKind::file};
 }
 
-Gap not_run_by_helmfile(const Place& place) {
-  return not_run(place, "helmfile",
-                 ShellCommand{"helmfile", "--file", path_argument(place.file), "template"}.text());
+Gap helmfile_render_gap(const Place& place) {
+  return manual_render_gap(
+      place, "helmfile",
+      ShellCommand{"helmfile", "--file", path_argument(place.file), "template"}.text());
 }
 
-// These tools run the repository's own commands. nullopt for the others.
-std::optional<Gap> left_to_user(const Installation& one) {
-  if (one.tool == Tool::helmfile) return not_run_by_helmfile(one.place);
-  if (one.tool != Tool::terraform && one.tool != Tool::script) return std::nullopt;
-  const auto command = one.recipe->gaps.empty() ? format_helm_command(*one.recipe) : "";
-  return not_run(one.place, one.tool == Tool::script ? "scripts" : "Terraform",
-                 command.empty()
-                     ? ShellCommand{"helm", "get", "manifest", path_argument(one.name)}.text()
-                     : command);
+// Returns a gap that asks the user to render a helmfile, Terraform or script release. These tools
+// are never run, because they execute the repository's commands. Returns nullopt for other tools.
+std::optional<Gap> find_manual_render_gap(const Installation& installation) {
+  if (installation.tool == Tool::helmfile) return helmfile_render_gap(installation.place);
+  if (installation.tool != Tool::terraform && installation.tool != Tool::script)
+    return std::nullopt;
+  const auto command =
+      installation.recipe->gaps.empty() ? format_helm_command(*installation.recipe) : "";
+  return manual_render_gap(
+      installation.place, installation.tool == Tool::script ? "scripts" : "Terraform",
+      command.empty()
+          ? ShellCommand{"helm", "get", "manifest", path_argument(installation.name)}.text()
+          : command);
 }
 
-void add_files_left_to_user(Repository& repository, std::vector<Gap>& unread) {
-  for (Gap& gap : unread)
+void add_manual_render_gaps(Repository& repository, std::vector<Gap>& unread_files) {
+  for (Gap& gap : unread_files)
     if (has_any_word(gap.place.file, {"helmfile.y", "helmfile.d/"}))
-      gap = not_run_by_helmfile(gap.place);
-  for (const std::string_view name : repository.names.below("")) {
+      gap = helmfile_render_gap(gap.place);
+  for (const std::string_view name : repository.names.with_prefix("")) {
     if (!name.ends_with(".jsonnet") || has_any_word(name, {"vendor/"})) continue;
     const std::string file(name);
-    const bool is_tankas = !repository.find_first_file(directory_of(file), {"spec.json"}).empty();
+    const bool is_tanka_environment =
+        !repository.find_first_file(directory_of(file), {"spec.json"}).empty();
     if (!says_tempo(repository.documents.text(file).value_or(""))) continue;
-    const ShellCommand command = is_tankas
+    const ShellCommand command = is_tanka_environment
                                      ? ShellCommand{"tk", "show", "--dangerous-allow-redirect",
                                                     path_argument(directory_of(file))}
                                      : ShellCommand{"jsonnet", path_argument(file)};
-    unread.push_back(not_run({file}, "jsonnet", command.text()));
+    unread_files.push_back(manual_render_gap({file}, "jsonnet", command.text()));
   }
 }
 
-// What several installations are rendered by: a Compose project, one run of kustomize, or a release
-// of an umbrella chart.
+// Identifies a render that several installations may share: a Compose project, a kustomize build,
+// or a release of an umbrella chart.
 using RenderKey = std::pair<const BuildRecipe*, std::string>;
 
-RenderKey key_of_build(const Installation& one) {
-  if (!one.build || one.build->renderer != Renderer::compose) return {one.build.get(), {}};
-  return {nullptr, joined(one.build->inputs, "\n")};
+RenderKey build_render_key(const Installation& installation) {
+  if (!installation.build || installation.build->renderer != Renderer::compose)
+    return {installation.build.get(), {}};
+  return {nullptr, joined(installation.build->inputs, "\n")};
 }
 
-RenderKey key_of_release(const Installation& one) {
-  const bool is_declared = one.recipe && !one.recipe->name.empty();
-  return {one.build.get(),
-          is_declared ? one.place.text() + '\n' + one.recipe->place.text() + one.recipe->name
-                      : one.place.file + '\n'};
+RenderKey release_render_key(const Installation& installation) {
+  const bool is_declared = installation.recipe && !installation.recipe->name.empty();
+  return {installation.build.get(), is_declared ? installation.place.text() + '\n' +
+                                                      installation.recipe->place.text() +
+                                                      installation.recipe->name
+                                                : installation.place.file + '\n'};
 }
 
-// Returns false if the user has to run the tool. Only Helm is needed for a chart among the files.
-Result<bool> add_release_runs(Installation& one, const std::string& namespace_name,
+// Adds the Helm runs for a release. Returns false if the user has to run the tool instead. A local
+// chart that a script or Terraform installs can still be rendered with Helm alone.
+Result<bool> add_release_runs(Installation& installation, const std::string& namespace_name,
                               Repository& repository, Render& render) {
-  const auto advice = left_to_user(one);
-  if (advice) one.gaps.push_back(*advice);
-  if (advice && (one.recipe->chart_file.empty() || one.tool == Tool::helmfile)) return false;
-  ChartRecipe recipe = *one.recipe;
-  // kustomize does not pass the namespace of the command that applies its output to Helm.
+  const auto advice = find_manual_render_gap(installation);
+  if (advice) installation.gaps.push_back(*advice);
+  if (advice && (installation.recipe->chart_file.empty() || installation.tool == Tool::helmfile))
+    return false;
+  ChartRecipe recipe = *installation.recipe;
+  // kustomize runs Helm without the namespace that is given later, when its output is applied.
   if (recipe.namespace_name.empty() && !is_kustomization(recipe.place.file))
     recipe.namespace_name = namespace_name;
   return add_helm_runs(recipe, repository, render).map([&] {
@@ -212,66 +235,72 @@ Result<bool> add_release_runs(Installation& one, const std::string& namespace_na
 
 using InflatedCharts = std::map<const BuildRecipe*, std::vector<Installation>>;
 
-// Builds come first, because their output has the releases in them, too.
-std::map<RenderKey, Render> renders_for(std::span<Installation> all, const OwnCharts& charts,
-                                        InflatedCharts& inflated, const std::string& namespace_name,
-                                        Repository& repository) {
+// Plans the renders. Builds come first, because their output also contains their Helm releases.
+std::map<RenderKey, Render> plan_renders(std::span<Installation> installations,
+                                         const ValuesFilesByChart& charts, InflatedCharts& inflated,
+                                         const std::string& namespace_name,
+                                         Repository& repository) {
   std::map<RenderKey, Render> renders;
-  const auto keep = [&](Installation& one, const RenderKey& key, const Result<bool>& added,
-                        Render& render) {
+  const auto record_result = [&](Installation& installation, const RenderKey& key,
+                                 const Result<bool>& added, Render& render) {
     if (!added)
-      one.gaps.push_back({one.place, "not rendered: " + added.error().message, GapKind::file});
+      installation.gaps.push_back(
+          {installation.place, "not rendered: " + added.error().message, GapKind::file});
     if (added.value_or(false)) renders.try_emplace(key, std::move(render));
   };
-  for (Installation& one : all) {
-    if (!needs_build(one) || one.gaps.empty()) continue;
-    Render render{one.build->renderer, one.place};
-    const auto added = add_build_runs(*one.build, inflated[one.build.get()], repository, render);
-    keep(one, key_of_build(one), added.map([] { return true; }), render);
+  for (Installation& installation : installations) {
+    if (!needs_build(installation) || installation.gaps.empty()) continue;
+    Render render{installation.build->renderer, installation.place};
+    const auto added =
+        add_build_runs(*installation.build, inflated[installation.build.get()], repository, render);
+    record_result(installation, build_render_key(installation), added.map([] { return true; }),
+                  render);
   }
-  for (Installation& one : all) {
-    if (!one.recipe || needs_build(one) || renders.contains(key_of_build(one)) ||
-        !is_partial(one, charts, repository.documents))
+  for (Installation& installation : installations) {
+    if (!installation.recipe || needs_build(installation) ||
+        renders.contains(build_render_key(installation)) ||
+        !is_partial(installation, charts, repository.documents))
       continue;
-    Render render{Renderer::helm, one.place};
-    keep(one, key_of_release(one), add_release_runs(one, namespace_name, repository, render),
-         render);
+    Render render{Renderer::helm, installation.place};
+    record_result(installation, release_render_key(installation),
+                  add_release_runs(installation, namespace_name, repository, render), render);
   }
   return renders;
 }
 
-std::vector<Render> with_installations(std::map<RenderKey, Render> renders,
-                                       std::span<const Installation> all) {
-  for (std::size_t number = 0; number < all.size(); ++number) {
-    auto own = renders.find(key_of_build(all[number]));
-    if (own == renders.end() && all[number].recipe) own = renders.find(key_of_release(all[number]));
-    if (own != renders.end()) own->second.installations.push_back(number);
+std::vector<Render> assign_installations(std::map<RenderKey, Render> renders,
+                                         std::span<const Installation> installations) {
+  for (std::size_t number = 0; number < installations.size(); ++number) {
+    auto found = renders.find(build_render_key(installations[number]));
+    if (found == renders.end() && installations[number].recipe)
+      found = renders.find(release_render_key(installations[number]));
+    if (found != renders.end()) found->second.installations.push_back(number);
   }
-  std::vector<Render> list;
-  for (auto& [key, render] : renders) list.push_back(std::move(render));
-  std::ranges::sort(list, {}, &Render::installations);
-  return list;
+  std::vector<Render> sorted_renders;
+  for (auto& [key, render] : renders) sorted_renders.push_back(std::move(render));
+  std::ranges::sort(sorted_renders, {}, &Render::installations);
+  return sorted_renders;
 }
 
 }  // namespace
 
-void finish_survey_with_renders(std::vector<InstallationDraft> found, const Scopes& scopes,
+void finish_survey_with_renders(std::vector<InstallationDraft> drafts, const Scopes& scopes,
                                 const std::string& namespace_name, Repository& repository,
                                 Survey& result) {
-  OwnCharts charts = own_charts(result.unread, repository);
-  add_own_charts(charts, repository, found);
+  ValuesFilesByChart charts = find_local_tempo_charts(result.unread, repository);
+  add_local_chart_drafts(charts, repository, drafts);
   InflatedCharts inflated;
-  for (InstallationDraft& one : found) {
-    Installation& installation = one.installation;
+  for (InstallationDraft& draft : drafts) {
+    Installation& installation = draft.installation;
     if (installation.recipe) complete_recipe(installation);
     if (installation.recipe && is_kustomization(installation.recipe->place.file))
       inflated[installation.build.get()].push_back(installation);
   }
-  finish_survey(std::move(found), scopes, repository, result);
-  add_files_left_to_user(repository, result.unread);
-  auto& all = result.installations;
-  result.renders =
-      with_installations(renders_for(all, charts, inflated, namespace_name, repository), all);
+  finish_survey(std::move(drafts), scopes, repository, result);
+  add_manual_render_gaps(repository, result.unread);
+  auto& installations = result.installations;
+  result.renders = assign_installations(
+      plan_renders(installations, charts, inflated, namespace_name, repository), installations);
 }
 
 }  // namespace tempo_admission::discovery

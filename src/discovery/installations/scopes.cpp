@@ -17,14 +17,15 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// Files with Services are many, so their facts leave them out, and each is forgotten again here.
+// Parses the files with Services again and adds those Services. To save memory, `FileFacts` omits
+// them, and each file is released right after use.
 void add_services(const std::set<std::string>& built, const Repository& repository,
                   Declarations& declared) {
   for (const FileFacts& facts : repository.facts) {
     if (!facts.has_services || built.contains(facts.file)) continue;
-    Documents once = repository.documents.with_empty_cache();
-    for (const Object& object : read_objects(facts.file, once))
-      if (object.kind == "Service") add_declarations(object, once, declared);
+    Documents scratch_documents = repository.documents.with_empty_cache();
+    for (const Object& object : read_objects(facts.file, scratch_documents))
+      if (object.kind == "Service") add_declarations(object, scratch_documents, declared);
   }
 }
 
@@ -32,22 +33,23 @@ void add_services(const std::set<std::string>& built, const Repository& reposito
 
 Scopes::Scopes(Repository& repository) {
   Builds builds = run_kustomize(repository);
-  for (Build& build : builds.all) {
-    const Declarations& declared = made_.emplace_back(std::move(build.declared));
+  for (Build& build : builds.results) {
+    const Declarations& declared = owned_declarations_.emplace_back(std::move(build.declared));
     scopes_.push_back(
         {.root = build.root, .declared = {&declared}, .files = std::move(build.files)});
   }
-  built_ = std::move(builds.used);
-  unfollowed_ = std::move(builds.unfollowed);
+  built_ = std::move(builds.used_files);
+  incomplete_build_gaps_ = std::move(builds.incomplete_build_gaps);
   add_unbuilt_scope(repository);
   for_each(&Declarations::config_objects,
-           [this](auto& one, auto& scope) { config_objects_.add(one, scope); });
-  for_each(&Declarations::sources, [this](auto& one, auto& scope) { sources_.add(one, scope); });
+           [this](auto& config_object, auto& scope) { config_objects_.add(config_object, scope); });
+  for_each(&Declarations::sources,
+           [this](auto& source, auto& scope) { sources_.add(source, scope); });
 }
 
 void Scopes::add_unbuilt_scope(Repository& repository) {
   Scope& scope = scopes_.emplace_back();
-  Declarations& others = made_.emplace_back();
+  Declarations& others = owned_declarations_.emplace_back();
   std::vector<std::string> compose_files;
   std::vector<std::string> terraform_files;
   bool has_pods = false;
@@ -67,11 +69,12 @@ void Scopes::add_unbuilt_scope(Repository& repository) {
   scope.declared.push_back(&others);
 }
 
-const Entry* find_entry(const ConfigObject* store, std::string_view key) {
-  if (store == nullptr) return nullptr;
-  const auto found = std::ranges::find_if(
-      store->entries, [key](auto& one) { return one.key == key && !one.is_replaced; });
-  return found == store->entries.end() ? nullptr : &*found;
+const Entry* find_entry(const ConfigObject* config_object, std::string_view key) {
+  if (config_object == nullptr) return nullptr;
+  const auto found = std::ranges::find_if(config_object->entries, [key](auto& entry) {
+    return entry.key == key && !entry.is_replaced;
+  });
+  return found == config_object->entries.end() ? nullptr : &*found;
 }
 
 }  // namespace tempo_admission::discovery

@@ -1,5 +1,4 @@
-// The sets of objects that are deployed together, and what a name means in one. Knows nothing of
-// what the objects are for.
+// Groups objects into scopes that are deployed together, and resolves object names within a scope.
 #pragma once
 
 #include <deque>
@@ -16,22 +15,23 @@
 
 namespace tempo_admission::discovery {
 
-// What one run of kustomize makes, or else all that is in no such run.
+// The objects of one kustomize build, or all objects that are not part of any build.
 struct Scope {
   std::optional<Place> root = {};  // the outermost kustomization
   std::vector<const Declarations*> declared = {};
-  std::set<std::string> files = {};  // of a run
+  std::set<std::string> files = {};  // the files that define a build's objects
 };
 
 class Scopes {
  public:
-  // Runs the kustomizations that have something of Tempo's, and reads Compose files and commands.
+  // Evaluates the kustomizations that lead to Tempo, and reads Compose files, scripts and Terraform
+  // files.
   explicit Scopes(Repository& repository);
 
-  // The last one has what no kustomization builds.
+  // The last scope holds everything that no kustomization builds.
   [[nodiscard]] const std::deque<Scope>& all() const { return scopes_; }
 
-  // Calls `visit` with each item of one list of the declarations, and with its scope.
+  // Calls `visit(item, scope)` for each item of `list` in the declarations of every scope.
   template <class Item, class Visit>
   void for_each(std::vector<Item> Declarations::* list, Visit visit) const {
     for (const Scope& scope : scopes_)
@@ -39,19 +39,22 @@ class Scopes {
         for (const Item& item : declared->*list) visit(item, scope);
   }
 
-  // The files that a kustomization builds or patches with, and those kustomizations.
+  // Returns the kustomizations that were built, with their resource and patch files.
   [[nodiscard]] const std::set<std::string>& built_files() const { return built_; }
-  // Where a run of kustomize has stopped, so that objects are missing from its scope.
-  [[nodiscard]] const std::vector<Gap>& unfollowed() const { return unfollowed_; }
+  // Returns a gap for each kustomize build that stopped early, so that objects are missing from its
+  // scope.
+  [[nodiscard]] const std::vector<Gap>& incomplete_build_gaps() const {
+    return incomplete_build_gaps_;
+  }
 
-  // `name` is "KIND/NAME". An object of another scope counts if the own one has none, unless that
-  // scope is only another overlay of the same base.
-  [[nodiscard]] const ConfigObject* store(const std::string& name, const Origin& from,
-                                          const Scope& scope) const {
+  // Finds the ConfigMap or Secret with `name`, which is "KIND/NAME". Falls back to other scopes if
+  // `scope` has none, but not to another overlay of the same base. Returns null if none is found.
+  [[nodiscard]] const ConfigObject* find_config_object(const std::string& name, const Origin& from,
+                                                       const Scope& scope) const {
     return config_objects_.find(name, from, scope);
   }
-  [[nodiscard]] const ChartSource* source(const std::string& name, const Origin& from,
-                                          const Scope& scope) const {
+  [[nodiscard]] const ChartSource* find_chart_source(const std::string& name, const Origin& from,
+                                                     const Scope& scope) const {
     return sources_.find(name, from, scope);
   }
 
@@ -64,40 +67,42 @@ class Scopes {
       const auto start = item.name.find('/') + 1;
       const auto current = std::string(item.name).insert(start, origin.prefix) + origin.suffix;
       for (const std::string& name : {item.name, current}) {
-        own_[&scope].add(name, origin.place, item);
-        all_.add(name, origin.place, item);
+        by_scope_[&scope].add(name, origin.place, item);
+        across_scopes_.add(name, origin.place, item);
       }
       scope_of_[&item] = &scope;
     }
 
-    // kustomize changes the references to the objects that it renames.
+    // Also tries the name with the referrer's prefix and suffix, because kustomize updates the
+    // references to objects that it renames.
     [[nodiscard]] const Item* find(const std::string& name, const Origin& from,
                                    const Scope& scope) const {
       const auto renamed = std::string(name).insert(name.find('/') + 1, from.prefix) + from.suffix;
-      if (const auto own = own_.find(&scope); own != own_.end())
-        for (const std::string& one : {renamed, name})
-          if (const Item* item = own->second.find(one, from.place)) return item;
-      const Item* item = all_.find(name, from.place);
+      if (const auto scope_index = by_scope_.find(&scope); scope_index != by_scope_.end())
+        for (const std::string& candidate : {renamed, name})
+          if (const Item* item = scope_index->second.find(candidate, from.place)) return item;
+      const Item* item = across_scopes_.find(name, from.place);
       return item && !scope_of_.at(item)->files.contains(from.place.file) ? item : nullptr;
     }
 
    private:
-    std::map<const Scope*, Nearest<const Item>> own_;
-    Nearest<const Item> all_;
+    std::map<const Scope*, Nearest<const Item>> by_scope_;
+    Nearest<const Item> across_scopes_;
     std::map<const Item*, const Scope*> scope_of_;
   };
 
   void add_unbuilt_scope(Repository& repository);
 
   std::set<std::string> built_;
-  std::vector<Gap> unfollowed_;
-  std::deque<Declarations> made_;
+  std::vector<Gap> incomplete_build_gaps_;
+  std::deque<Declarations> owned_declarations_;
   std::deque<Scope> scopes_;
   Index<ConfigObject> config_objects_;
   Index<ChartSource> sources_;
 };
 
-// The entry with this key; null if there is none, or no store.
-[[nodiscard]] const Entry* find_entry(const ConfigObject* store, std::string_view key);
+// Returns the entry with this key that no overlay has replaced. Returns null if there is none, or
+// if `config_object` is null.
+[[nodiscard]] const Entry* find_entry(const ConfigObject* config_object, std::string_view key);
 
 }  // namespace tempo_admission::discovery

@@ -1,4 +1,4 @@
-// Which of several releases and objects are meant for one cluster, going by where they are written.
+// Infers from file locations which releases and objects are intended for the same cluster.
 #pragma once
 
 #include <cstddef>
@@ -13,29 +13,34 @@ namespace tempo_admission::discovery {
 
 struct Site {
   std::string file;
-  std::string last_values;     // the environments of one file differ in their values
-  std::string namespace_name;  // empty: any
+  std::string last_values;     // distinguishes environments that one file declares
+  std::string namespace_name;  // empty matches any namespace
 };
 
-[[nodiscard]] inline Site site_of(const Installation& one) {
-  const bool has_layers = one.release && !one.release->layers.empty();
-  return {.file = one.place.file,
-          .last_values = has_layers ? one.release->layers.back().address.file : one.place.file,
-          .namespace_name = one.recipe ? one.recipe->namespace_name : one.place.namespace_name};
+[[nodiscard]] inline Site site_of(const Installation& installation) {
+  const bool has_layers = installation.release && !installation.release->layers.empty();
+  return {.file = installation.place.file,
+          .last_values = has_layers ? installation.release->layers.back().address.file
+                                    : installation.place.file,
+          .namespace_name = installation.recipe ? installation.recipe->namespace_name
+                                                : installation.place.namespace_name};
 }
 
-// Those of the site's namespace that no other one is nearer than. Each item has a `site`.
-[[nodiscard]] auto nearest_to(const Site& site, auto& items) {
+// Returns the items in the site's namespace that are nearest to `site`, including all ties. Each
+// item must have a `site` member.
+[[nodiscard]] auto find_nearest(const Site& site, auto& items) {
   std::vector<decltype(&items.front())> nearest;
-  std::pair<std::size_t, std::size_t> most;
+  std::pair<std::size_t, std::size_t> best_score;
   for (auto& item : items) {
-    const std::string& space = item.site.namespace_name;
-    if (!space.empty() && !site.namespace_name.empty() && space != site.namespace_name) continue;
-    const std::pair own(path_closeness(site.file, item.site.file),
-                        path_closeness(site.last_values, item.site.last_values));
-    if (own < most) continue;
-    if (own > most) nearest.clear();
-    most = own;
+    const std::string& namespace_name = item.site.namespace_name;
+    if (!namespace_name.empty() && !site.namespace_name.empty() &&
+        namespace_name != site.namespace_name)
+      continue;
+    const std::pair score(path_closeness(site.file, item.site.file),
+                          path_closeness(site.last_values, item.site.last_values));
+    if (score < best_score) continue;
+    if (score > best_score) nearest.clear();
+    best_score = score;
     nearest.push_back(&item);
   }
   return nearest;

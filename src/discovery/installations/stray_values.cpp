@@ -14,43 +14,47 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// Keys of Tempo's charts that decide what happens to traces.
-constexpr std::string_view keys_for_tempo =
+// Top-level keys of Tempo's charts that affect how traces are handled.
+constexpr std::string_view tempo_chart_keys =
     "backendScheduler backendWorker compactor distributor global_overrides ingest ingester "
     "liveStore metricsGenerator multitenancyEnabled overrides per_tenant_overrides persistence "
     "querier queryFrontend receivers retention storage traces";
 
-// An alias may take the value to where it is read.
+// A value with a YAML anchor may be used elsewhere through an alias.
 bool has_anchor(const Value& value) {
   return (value.source && !value.source.anchor().empty()) ||
          std::ranges::any_of(value.members, has_anchor, &Member::value);
 }
 
-// `enabled` alone is for the condition of a dependency.
-bool is_meant_for_tempo(const Member& member) {
-  const auto is_setting = [](const Member& one) { return one.key != "enabled"; };
+// Returns whether a top-level key looks like a setting for Tempo. A block with only `enabled` does
+// not count, because it serves as a dependency's condition.
+bool is_intended_for_tempo(const Member& member) {
+  const auto is_setting = [](const Member& child) { return child.key != "enabled"; };
   if (has_anchor(member.value)) return false;
   if (says_tempo(member.key)) return std::ranges::any_of(member.value.members, is_setting);
-  return is_listed(member.key, keys_for_tempo) &&
+  return is_listed(member.key, tempo_chart_keys) &&
          (!member.value.members.empty() || !text_at(member.value, "").empty());
 }
 
 bool is_read_by_chart(const std::string& key, const std::string& directory,
                       Repository& repository) {
-  const auto list = repository.find_first_file(directory, {"requirements.yaml", "Chart.yaml"});
-  const auto is_its_key = [&](const Value& dependency) {
+  const auto dependencies_file =
+      repository.find_first_file(directory, {"requirements.yaml", "Chart.yaml"});
+  const auto is_configured_by_key = [&](const Value& dependency) {
     return text_at_or(dependency, "alias", text_at(dependency, "name")) == key;
   };
-  const auto reads_it = [&](std::string_view file) {
+  const auto mentions_key = [&](std::string_view file) {
     return has_any_word(repository.documents.text(std::string(file)).value_or(""),
                         {"Values." + key, '"' + key + '"'});
   };
-  const auto dependencies = items_at(repository.documents.root_value_of(list), "dependencies");
+  const auto dependencies =
+      items_at(repository.documents.root_value_of(dependencies_file), "dependencies");
   const bool is_undeclared_subchart =
       !repository.find_first_file(directory + "charts/" + key + '/', {"Chart.yaml"}).empty() &&
-      std::ranges::none_of(dependencies, [&](auto& one) { return text_at(one, "name") == key; });
-  return is_undeclared_subchart || std::ranges::any_of(dependencies, is_its_key) ||
-         std::ranges::any_of(repository.names.below(directory + "templates/"), reads_it);
+      std::ranges::none_of(dependencies,
+                           [&](auto& dependency) { return text_at(dependency, "name") == key; });
+  return is_undeclared_subchart || std::ranges::any_of(dependencies, is_configured_by_key) ||
+         std::ranges::any_of(repository.names.with_prefix(directory + "templates/"), mentions_key);
 }
 
 }  // namespace
@@ -63,7 +67,7 @@ void record_stray_values(Installation& installation, Repository& repository) {
   const MergedValues merged = merge_values(*installation.release, repository.documents);
   if (!merged.is_enabled) return;
   for (const Member& member : merged.values.merged.members) {
-    if (member.key == subchart.substr(0, subchart.find('.')) || !is_meant_for_tempo(member))
+    if (member.key == subchart.substr(0, subchart.find('.')) || !is_intended_for_tempo(member))
       continue;
     if (!chart.empty() &&
         is_read_by_chart(member.key, std::string(directory_of(chart)), repository))

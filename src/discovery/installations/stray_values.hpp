@@ -1,4 +1,4 @@
-// Finds values that are meant for Tempo's subchart, and are written outside of its key.
+// Finds values that are intended for Tempo's subchart, but are not nested under the subchart's key.
 #pragma once
 
 #include "discovery/text/repository.hpp"
@@ -6,7 +6,8 @@
 
 namespace tempo_admission::discovery {
 
-// Notes in the release each such key that no dependency or template of its chart reads.
+// Records each such top-level key in `Release::stray_keys`, unless a dependency or template of the
+// chart reads it.
 void record_stray_values(Installation& installation, Repository& repository);
 
 }  // namespace tempo_admission::discovery

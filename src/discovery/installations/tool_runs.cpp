@@ -1,5 +1,6 @@
-// Source: the help of `helm template` and `pull`. kustomize never gets --enable-helm: it would
-// download into the repository, and it hands a `releaseName` such as "--post-renderer=x" to Helm.
+// Source: the help texts of `helm template` and `helm pull`. kustomize is never run with
+// --enable-helm, because it would download charts into the repository, and would pass a
+// `releaseName` such as "--post-renderer=x" to Helm.
 #include "discovery/installations/tool_runs.hpp"
 
 #include <re2/re2.h>
@@ -50,48 +51,52 @@ bool is_whole_file(const Layer& layer) {
          layer.parameter.empty();
 }
 
-// With a slash at its end. Argo CD writes a registry without its scheme.
-std::string prefix_of_charts(const std::string& address) {
+// Returns the prefix, ending in a slash, that Helm needs before a chart from this repository. Argo
+// CD specifies an OCI registry without the "oci://" scheme.
+std::string chart_reference_prefix(const std::string& address) {
   static const RE2 alias("(?:@|alias:)(.*)");
   if (std::string name; RE2::FullMatch(address, alias, &name)) return name + '/';
   return (has_any_word(address, {"://"}) ? "" : "oci://") + address +
          (address.ends_with('/') ? "" : "/");
 }
 
-// Adds the flags for a download and "--", and returns the chart as Helm names it. Other schemes are
-// those of plugins, and Helm would read a path from the disk.
-Result<std::string> add_download(helm::ChartVersion chart, std::vector<std::string>& arguments) {
-  static const RE2 is_source(R"(oci://\S+|https?://\S+\.tgz(\?\S*)?|\w[\w.-]*/\w[\w.-]*)");
-  static const RE2 is_in_index(R"(https?://\S+ \w[\w.-]*)");
+// Appends the flags for downloading the chart, followed by "--", and returns the chart argument for
+// Helm. Fails for schemes other than HTTP and OCI, which would invoke plugins, and for paths, which
+// Helm would read from disk.
+Result<std::string> add_download_arguments(helm::ChartVersion chart,
+                                           std::vector<std::string>& arguments) {
+  static const RE2 remote_chart_pattern(
+      R"(oci://\S+|https?://\S+\.tgz(\?\S*)?|\w[\w.-]*/\w[\w.-]*)");
+  static const RE2 indexed_chart_pattern(R"(https?://\S+ \w[\w.-]*)");
   const std::string& address = chart.repository;
   if (!address.empty() && chart.name == address && chart.version.empty())
     return failure("its chart has no tag");
   if (!chart.version.empty()) arguments.push_back("--version=" + chart.version);
-  const bool has_index = RE2::FullMatch(address + ' ' + chart.name, is_in_index);
+  const bool has_index = RE2::FullMatch(address + ' ' + chart.name, indexed_chart_pattern);
   if (has_index)
     arguments.push_back("--repo=" + address);
   else if (!address.empty() && !has_any_word(chart.name, {"://"}))
-    chart.name.insert(0, prefix_of_charts(address));
+    chart.name.insert(0, chart_reference_prefix(address));
   arguments.emplace_back("--");
-  if (has_index || RE2::FullMatch(chart.name, is_source)) return chart.name;
+  if (has_index || RE2::FullMatch(chart.name, remote_chart_pattern)) return chart.name;
   return failure("its chart is not among the files, and has no HTTP or OCI address there");
 }
 
 bool is_vendored(const std::string& name, const std::string& directory, const FileNames& names) {
   const auto start = directory + "charts/" + name;
   const RE2 rest(R"(/Chart\.yaml|-v?\d[^/]*\.tgz)");
-  return std::ranges::any_of(names.below(start), [&](std::string_view file) {
+  return std::ranges::any_of(names.with_prefix(start), [&](std::string_view file) {
     return RE2::FullMatch(std::string(file.substr(start.size())), rest);
   });
 }
 
-// The Chart.yaml of a dependency with a repository "file://PATH"; empty if it is not among the
-// files.
+// Returns the Chart.yaml of a dependency whose repository is "file://PATH". Returns an empty string
+// for other dependencies, or if the file is missing.
 std::string local_chart_file(const helm::ChartVersion& dependency, const std::string& directory,
                              const FileNames& names) {
   constexpr std::string_view scheme = "file://";
   if (!dependency.repository.starts_with(scheme)) return {};
-  return names.from(directory, dependency.repository.substr(scheme.size()) + "/Chart.yaml");
+  return names.resolve(directory, dependency.repository.substr(scheme.size()) + "/Chart.yaml");
 }
 
 // Adds the run that downloads a dependency of the chart in `directory`, in its locked version.
@@ -102,46 +107,49 @@ Result<void> pull_dependency(const helm::ChartVersion& dependency, const std::st
                                    .chart = dependency};
   std::vector<std::string> pull{"pull", "--destination=" + staged + "charts"};
   const auto source =
-      add_download(resolve_locked_version(reference, repository, render.gaps), pull);
+      add_download_arguments(resolve_locked_version(reference, repository, render.gaps), pull);
   if (!source) return failure("a dependency of " + source.error().message);
   pull.push_back(*source);
   render.runs.push_back({.renderer = Renderer::helm, .arguments = std::move(pull)});
   return {};
 }
 
-// Puts the chart on the stage, with what it does not vendor. `helm dependency build` would refuse a
-// repository that the user has not added, and `update` ignores the lock.
+// Copies the chart to the staging directory, and adds the dependencies that it does not vendor.
+// `helm dependency build` is not used because it refuses a repository that the user has not added,
+// and `helm dependency update` ignores the lock file.
 Result<void> stage_chart(const std::string& directory, const std::string& staged,
                          Repository& repository, Render& render) {
   if (render.copies.size() > max_local_charts) return failure("its charts depend on each other");
   render.copies[staged] = directory;
   for (const char* part :
        {"charts/", "templates/", "files/", "config/", "Chart.yaml", "values.yaml"})
-    for (const std::string_view file : repository.names.below(directory + part))
+    for (const std::string_view file : repository.names.with_prefix(directory + part))
       render.covered.insert(render.sources.emplace_back(file));
-  std::set<std::string> done;  // one chart may have several aliases
-  const auto list = repository.find_first_file(directory, {"requirements.yaml", "Chart.yaml"});
-  for (const Value& item : items_at(repository.documents.root_value_of(list), "dependencies")) {
+  std::set<std::string> seen;  // one chart may have several aliases
+  const auto dependencies_file =
+      repository.find_first_file(directory, {"requirements.yaml", "Chart.yaml"});
+  for (const Value& item :
+       items_at(repository.documents.root_value_of(dependencies_file), "dependencies")) {
     const helm::ChartVersion chart{text_at(item, "name"), text_at(item, "version"),
                                    text_at(item, "repository")};
     if (is_vendored(chart.name, directory, repository.names) ||
-        !done.insert(chart.name + chart.version).second)
+        !seen.insert(chart.name + chart.version).second)
       continue;
-    render.texts[staged + "charts/.keep"] = {};  // so that the directory is never a link
+    render.texts[staged + "charts/.keep"] = {};  // ensures that charts/ is not a symlink
     const auto local = local_chart_file(chart, directory, repository.names);
-    const auto below = staged + "charts/local-" + std::to_string(done.size()) + '/';
-    auto added = local.empty()
-                     ? pull_dependency(chart, directory, staged, repository, render)
-                     : stage_chart(std::string(directory_of(local)), below, repository, render);
+    const auto subchart_directory = staged + "charts/local-" + std::to_string(seen.size()) + '/';
+    auto added = local.empty() ? pull_dependency(chart, directory, staged, repository, render)
+                               : stage_chart(std::string(directory_of(local)), subchart_directory,
+                                             repository, render);
     if (!added) return added;
   }
   return {};
 }
 
-// Returns the chart as the run names it.
+// Makes the chart available to `run`, and returns the chart argument to pass to Helm.
 Result<std::string> add_chart_argument(const ChartRecipe& recipe, Repository& repository,
                                        Render& render, ToolRun& run) {
-  if (recipe.chart_file.empty()) return add_download(recipe.chart, run.arguments);
+  if (recipe.chart_file.empty()) return add_download_arguments(recipe.chart, run.arguments);
   run.arguments.emplace_back("--");
   run.directory = directory_of(recipe.chart_file);
   if (recipe.chart_file.ends_with(".tgz")) return "./" + std::string(name_of(recipe.chart_file));
@@ -157,24 +165,25 @@ Result<std::string> add_chart_argument(const ChartRecipe& recipe, Repository& re
   return "./" + staged;
 }
 
-// No path leads off the stage.
-std::string on_stage(std::string_view path) {
+// Maps a repository path into the staging directory. ".." is replaced, so that the result cannot
+// escape from that directory.
+std::string staged_path(std::string_view path) {
   std::string staged = "files";
-  const auto shortest = normalize_path(path);
-  for (const auto name : split(shortest, '/'))
+  const auto normalized = normalize_path(path);
+  for (const auto name : split(normalized, '/'))
     if (!name.empty()) (staged += '/') += name == ".." ? "__" : name;
   return staged;
 }
 
-void add_item(Value& kustomization, const std::string& key, std::string item) {
+void append_to_list(Value& kustomization, const std::string& key, std::string item) {
   if (find_member(kustomization, key) == nullptr) kustomization.members.push_back({key, {}, {}});
   Value& list = *find_member(kustomization, key);
   list.kind = NodeKind::sequence;
   list.items.emplace_back().scalar = std::move(item);
 }
 
-// The kustomization with which Flux or Argo CD changes what a directory has.
-Value outer_kustomization(const BuildRecipe& build, Documents& documents) {
+// Builds the kustomization that Flux or Argo CD applies on top of the directory that it deploys.
+Value build_outer_kustomization(const BuildRecipe& build, Documents& documents) {
   Value outer{.kind = NodeKind::mapping, .members = {}};
   const Value* options = build.options ? documents.find(*build.options) : nullptr;
   if (options == nullptr) return outer;
@@ -185,25 +194,27 @@ Value outer_kustomization(const BuildRecipe& build, Documents& documents) {
           {member.key == "targetNamespace" ? "namespace" : member.key, {}, member.value});
   }
   for (const Value& item : items_at(*options, "components"))
-    add_item(outer, "components", on_stage(build.directory + text_at(item, "")));
+    append_to_list(outer, "components", staged_path(build.directory + text_at(item, "")));
   return outer;
 }
 
-// Helm renders each of the `helmCharts` first, and its kustomization has the output as a resource.
-Result<void> inflate(std::span<const Installation> charts, Repository& repository, Render& render) {
+// Adds a Helm run for each of the `helmCharts`. The staged kustomization lists Helm's output as a
+// resource instead of the chart.
+Result<void> inflate_helm_charts(std::span<const Installation> charts, Repository& repository,
+                                 Render& render) {
   std::map<std::string, Value> kustomizations;
   for (const Installation& chart : charts) {
     const Place& place = chart.recipe->place;
     const auto name = "helm-" + std::to_string(render.runs.size()) + ".yaml";
     if (auto added = add_helm_runs(*chart.recipe, repository, render); !added) return added;
-    render.texts[render.runs.back().output_file = on_stage(directory_of(place.file)) + '/' + name] =
-        {};
+    render.texts[render.runs.back().output_file =
+                     staged_path(directory_of(place.file)) + '/' + name] = {};
     Value& tree = kustomizations.try_emplace(place.file, *repository.documents.find({place.file}))
                       .first->second;
     std::erase_if(tree.members,
-                  [](auto& one) { return is_listed(one.key, "helmCharts helmGlobals"); });
-    add_item(tree, "resources", name);
-    render.texts[on_stage(place.file)] = yaml::write_as_go(tree).text;
+                  [](auto& member) { return is_listed(member.key, "helmCharts helmGlobals"); });
+    append_to_list(tree, "resources", name);
+    render.texts[staged_path(place.file)] = yaml::write_as_go(tree).text;
   }
   render.command.clear();
   return {};
@@ -219,7 +230,8 @@ void add_compose_run(const BuildRecipe& build, Render& render) {
   render.sources = build.inputs;
 }
 
-// How a command that is shown names the chart; empty if that needs an address or a variable.
+// Returns the chart's arguments for a command that is shown to the user. Returns an empty list if
+// they would contain a URL or a variable.
 std::vector<std::string> chart_arguments(const ChartRecipe& recipe) {
   const std::string& file = recipe.chart_file;
   if (!file.empty()) return {path_argument(file.ends_with(".tgz") ? file : directory_of(file))};
@@ -281,7 +293,7 @@ Result<void> add_build_runs(const BuildRecipe& build, std::span<const Installati
   render.variables = build.variables;
   render.covered = build.files;
   render.sources.assign(build.files.begin(), build.files.end());
-  Value outer = outer_kustomization(build, repository.documents);
+  Value outer = build_outer_kustomization(build, repository.documents);
   if (outer.members.empty() && charts.empty() && build.inputs.size() == 1 &&
       is_kustomization(build.inputs[0])) {
     const std::string directory(directory_of(build.inputs[0]));
@@ -289,15 +301,15 @@ Result<void> add_build_runs(const BuildRecipe& build, std::span<const Installati
     render.command = ShellCommand{"kubectl", "kustomize", path_argument(directory)}.text();
     return {};
   }
-  const auto unit_of = [](const std::string& file) {
+  const auto path_to_stage = [](const std::string& file) {
     return is_kustomization(file) ? std::string(directory_of(file)) : file;
   };
   for (const std::string& file : build.files)
-    if (!file.empty()) render.copies[on_stage(unit_of(file))] = unit_of(file);
+    if (!file.empty()) render.copies[staged_path(path_to_stage(file))] = path_to_stage(file);
   for (const std::string& file : build.inputs)
-    add_item(outer, "resources", on_stage(unit_of(file)));
+    append_to_list(outer, "resources", staged_path(path_to_stage(file)));
   render.texts["kustomization.yaml"] = yaml::write_as_go(outer).text;
-  return inflate(charts, repository, render).map([&] {
+  return inflate_helm_charts(charts, repository, render).map([&] {
     render.runs.push_back({Renderer::kustomize, {"."}});
   });
 }
@@ -308,11 +320,11 @@ bool substitute_flux_variables(const Variables& variables, std::string& output) 
   for (std::size_t start = 0, end = 0; start < text.size(); start = end) {
     end = std::min(text.find("\n---\n", start + 1), text.size());
     const auto object = text.substr(start, end - start);
-    const bool is_spared =
+    const bool is_exempt =
         has_any_word(object, {"kustomize.toolkit.fluxcd.io/substitute: disabled"});
-    const Expanded filled = is_spared ? Expanded{object} : expand(object, variables);
-    is_known = is_known && filled.unknown.empty();
-    output += filled.text;
+    const Expanded expanded = is_exempt ? Expanded{object} : expand(object, variables);
+    is_known = is_known && expanded.unknown.empty();
+    output += expanded.text;
   }
   return is_known;
 }

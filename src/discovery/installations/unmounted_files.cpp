@@ -1,4 +1,4 @@
-// Pairs Tempo's two files where no container says that they belong together.
+// Pairs a tempo.yaml with its overrides file when no container shows that they belong together.
 #include <map>
 #include <set>
 #include <string>
@@ -25,18 +25,18 @@ struct UnmountedFile {
   std::string_view text;
 };
 
-std::vector<UnmountedFile> unmounted_files_of(InstallationDraft& found, Documents& documents) {
-  const Installation& one = found.installation;
-  if (one.tool == Tool::config || one.tool == Tool::overrides)
-    return {{&found, one.files.front(), name_of(one.place.file),
-             documents.text(one.place.file).value_or("")}};
+std::vector<UnmountedFile> unmounted_files_of(InstallationDraft& draft, Documents& documents) {
+  const Installation& installation = draft.installation;
+  if (installation.tool == Tool::config || installation.tool == Tool::overrides)
+    return {{&draft, installation.files.front(), name_of(installation.place.file),
+             documents.text(installation.place.file).value_or("")}};
   std::vector<UnmountedFile> files;
-  if (found.unmounted_config_map == nullptr ||
-      !found.unmounted_config_map->name.starts_with("ConfigMap/"))
+  if (draft.unmounted_config_map == nullptr ||
+      !draft.unmounted_config_map->name.starts_with("ConfigMap/"))
     return files;
-  for (const Entry& entry : found.unmounted_config_map->entries) {
-    if (entry.is_replaced || entry.written.file.empty()) continue;
-    files.push_back({&found, entry.written, entry.key, entry.text});
+  for (const Entry& entry : draft.unmounted_config_map->entries) {
+    if (entry.is_replaced || entry.tempo_file.file.empty()) continue;
+    files.push_back({&draft, entry.tempo_file, entry.key, entry.text});
     files.back().file.kind =
         entry.is_config || entry.key == "tempo.yaml" ? Content::config : Content::overrides;
   }
@@ -46,22 +46,24 @@ std::vector<UnmountedFile> unmounted_files_of(InstallationDraft& found, Document
 // Finds overrides files by their name, in logarithmic time.
 class OverridesIndex {
  public:
-  void add(const UnmountedFile& one) {
-    files_[key_of(*one.owner, one.name)].emplace(directory_of(one.file.file), one);
+  void add(const UnmountedFile& file) {
+    files_[key_of(*file.owner, file.name)].emplace(directory_of(file.file.file), file);
   }
 
-  // Null unless exactly one is in the directory of the tempo.yaml, above it or below it.
+  // Returns the overrides file called `name`. Returns null unless there is exactly one in the
+  // directory of `config`, its parents or its subdirectories.
   [[nodiscard]] const UnmountedFile* find(const UnmountedFile& config,
                                           std::string_view name) const {
-    const auto named = files_.find(key_of(*config.owner, name));
-    if (named == files_.end()) return nullptr;
-    const auto& by_directory = named->second;
+    const auto found = files_.find(key_of(*config.owner, name));
+    if (found == files_.end()) return nullptr;
+    const auto& by_directory = found->second;
     std::string directory(directory_of(config.file.file));
-    std::vector<const UnmountedFile*> on_path;
-    const auto add_while = [&](const auto& is_on_path) {
-      for (auto at = by_directory.lower_bound(directory);
-           at != by_directory.end() && is_on_path(at->first) && on_path.size() < 2; ++at)
-        on_path.push_back(&at->second);
+    std::vector<const UnmountedFile*> candidates;
+    const auto add_while = [&](const auto& is_match) {
+      for (auto candidate = by_directory.lower_bound(directory);
+           candidate != by_directory.end() && is_match(candidate->first) && candidates.size() < 2;
+           ++candidate)
+        candidates.push_back(&candidate->second);
     };
     add_while([&](const std::string& other) { return other.starts_with(directory); });
     while (!directory.empty()) {
@@ -69,11 +71,11 @@ class OverridesIndex {
       directory.resize(directory_of(directory).size());
       add_while([&](const std::string& other) { return other == directory; });
     }
-    return on_path.size() == 1 ? on_path.front() : nullptr;
+    return candidates.size() == 1 ? candidates.front() : nullptr;
   }
 
  private:
-  // The build of kustomize, the namespace, the release's labels and the file's name.
+  // The kustomize build, the namespace, the release's labels and the file's name.
   using Key = std::tuple<const Scope*, std::string, std::string, std::string>;
 
   static Key key_of(const InstallationDraft& owner, std::string_view name) {
@@ -86,38 +88,40 @@ class OverridesIndex {
   std::map<Key, std::multimap<std::string, UnmountedFile>> files_;  // by directory
 };
 
-void put_beside(const UnmountedFile& config, const UnmountedFile& overrides, Content kind) {
-  Installation& one = config.owner->installation;
-  config.owner->is_tempos = true;
-  one.files = {config.file, overrides.file};
-  one.files.back().kind = kind;
-  one.config = config.text;
-  one.is_config_secret = config.file.is_secret;
-  one.has_variables |= overrides.owner->installation.has_variables;
-  if (kind == Content::overrides && !overrides.file.is_secret) one.overrides = overrides.text;
+void attach_overrides(const UnmountedFile& config, const UnmountedFile& overrides, Content kind) {
+  Installation& installation = config.owner->installation;
+  config.owner->is_tempo = true;
+  installation.files = {config.file, overrides.file};
+  installation.files.back().kind = kind;
+  installation.config = config.text;
+  installation.is_config_secret = config.file.is_secret;
+  installation.has_variables |= overrides.owner->installation.has_variables;
+  if (kind == Content::overrides && !overrides.file.is_secret)
+    installation.overrides = overrides.text;
 }
 
-// Returns the owner of the file that Tempo reads, or null. A release's tenants that its tempo.yaml
-// does not name are checked against it all the same, which reports them.
+// Pairs `config` with the overrides file that it refers to, and returns that file's draft, or null.
+// If it refers to no such file but its release has an overrides.yaml, that file is attached anyway,
+// so that the checks can report it as unread.
 InstallationDraft* pair_with_overrides(const UnmountedFile& config, const OverridesIndex& index) {
   const std::string path = find_overrides_path(config.text);
-  const UnmountedFile* named = index.find(config, name_of(path));
-  const ConfigObject* store = config.owner->unmounted_config_map;
-  const bool is_of_release = store != nullptr && !store->release.empty();
-  const UnmountedFile* other =
-      named == nullptr && is_of_release ? index.find(config, "overrides.yaml") : named;
-  if (other == nullptr || other->owner == config.owner) return nullptr;
-  put_beside(config, *other, named != nullptr ? Content::overrides : Content::other);
-  return named != nullptr ? named->owner : nullptr;
+  const UnmountedFile* referenced = index.find(config, name_of(path));
+  const ConfigObject* config_object = config.owner->unmounted_config_map;
+  const bool is_of_release = config_object != nullptr && !config_object->release.empty();
+  const UnmountedFile* overrides =
+      referenced == nullptr && is_of_release ? index.find(config, "overrides.yaml") : referenced;
+  if (overrides == nullptr || overrides->owner == config.owner) return nullptr;
+  attach_overrides(config, *overrides, referenced != nullptr ? Content::overrides : Content::other);
+  return referenced != nullptr ? referenced->owner : nullptr;
 }
 
 }  // namespace
 
-void pair_unmounted_files(std::vector<InstallationDraft>& found, Documents& documents) {
+void pair_unmounted_files(std::vector<InstallationDraft>& drafts, Documents& documents) {
   std::vector<UnmountedFile> configs;
   OverridesIndex index;
-  for (InstallationDraft& one : found)
-    for (const UnmountedFile& file : unmounted_files_of(one, documents)) {
+  for (InstallationDraft& draft : drafts)
+    for (const UnmountedFile& file : unmounted_files_of(draft, documents)) {
       if (file.file.kind == Content::config)
         configs.push_back(file);
       else
@@ -126,12 +130,12 @@ void pair_unmounted_files(std::vector<InstallationDraft>& found, Documents& docu
   std::set<const InstallationDraft*> merged;
   for (const UnmountedFile& config : configs) merged.insert(pair_with_overrides(config, index));
   for (const UnmountedFile& config : configs) merged.erase(config.owner);
-  std::vector<InstallationDraft> kept;
-  for (InstallationDraft& one : found) {
-    const bool is_of_other_product = one.unmounted_config_map != nullptr && !one.is_tempos;
-    if (!merged.contains(&one) && !is_of_other_product) kept.push_back(std::move(one));
+  std::vector<InstallationDraft> remaining;
+  for (InstallationDraft& draft : drafts) {
+    const bool is_of_other_product = draft.unmounted_config_map != nullptr && !draft.is_tempo;
+    if (!merged.contains(&draft) && !is_of_other_product) remaining.push_back(std::move(draft));
   }
-  found = std::move(kept);
+  drafts = std::move(remaining);
 }
 
 }  // namespace tempo_admission::discovery

@@ -1,4 +1,4 @@
-// Which files of a repository belong to different clusters, as far as their paths show.
+// Guesses from their paths whether two files belong to different clusters.
 #pragma once
 
 #include <algorithm>
@@ -8,16 +8,18 @@
 
 namespace tempo_admission::discovery {
 
-// Whether their paths part where people tell clusters apart: "clusters/a" and "clusters/b".
+// Returns whether the paths diverge at a directory that usually identifies a cluster, as in
+// "clusters/a" and "clusters/b", or "dev" and "prod".
 [[nodiscard]] inline bool are_in_different_clusters(std::string_view a, std::string_view b) {
-  constexpr std::string_view lists = "clusters cluster envs env environments overlays examples";
+  constexpr std::string_view cluster_parents =
+      "clusters cluster envs env environments overlays examples";
   constexpr std::string_view stages = "dev development test stage staging prod production";
   const auto first = split(directory_of(a), '/');
   const auto second = split(directory_of(b), '/');
-  const auto [one, other] = std::ranges::mismatch(first, second);
-  if (one == first.end() || other == second.end()) return false;
-  return (one != first.begin() && is_listed(one[-1], lists)) ||
-         (is_listed(*one, stages) && is_listed(*other, stages));
+  const auto [first_diff, second_diff] = std::ranges::mismatch(first, second);
+  if (first_diff == first.end() || second_diff == second.end()) return false;
+  return (first_diff != first.begin() && is_listed(first_diff[-1], cluster_parents)) ||
+         (is_listed(*first_diff, stages) && is_listed(*second_diff, stages));
 }
 
 }  // namespace tempo_admission::discovery

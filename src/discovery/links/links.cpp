@@ -1,4 +1,4 @@
-// Which installations an address names, and which rings may meet.
+// Determines which installations an address points to, and which memberlist rings may merge.
 #include "tempo_admission/discovery/links.hpp"
 
 #include <algorithm>
@@ -30,19 +30,20 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// Those around the key in the order, so that the work does not grow with the repository.
+// Returns the entries adjacent to `key` in sort order. Searching only these keeps the work
+// independent of the repository's size.
 template <class Item>
-auto around(const std::multimap<std::string, Item>& all, const std::string& key) {
+auto entries_near(const std::multimap<std::string, Item>& entries, const std::string& key) {
   constexpr int neighbours = 32;  // on each side
-  const auto at = all.lower_bound(key);
-  return std::ranges::subrange(std::ranges::prev(at, neighbours, all.begin()),
-                               std::ranges::next(at, neighbours, all.end()));
+  const auto position = entries.lower_bound(key);
+  return std::ranges::subrange(std::ranges::prev(position, neighbours, entries.begin()),
+                               std::ranges::next(position, neighbours, entries.end()));
 }
 
-bool names_service(const AddressReference& reference, const ServiceEndpoint& endpoint) {
-  const std::string& space = reference.place.namespace_name;
+bool refers_to_service(const AddressReference& reference, const ServiceEndpoint& endpoint) {
+  const std::string& namespace_name = reference.place.namespace_name;
   return endpoint.name == reference.name && endpoint.kind != ServiceEndpoint::Kind::compose &&
-         (space == endpoint.namespace_name || space.empty() ||
+         (namespace_name == endpoint.namespace_name || namespace_name.empty() ||
           (endpoint.namespace_name.empty() && !reference.may_be_outside));
 }
 
@@ -57,22 +58,23 @@ class Linker {
   explicit Linker(const ExternalReferences& external_references)
       : external_references_(external_references), write_targets_(external_references) {}
 
-  // The exposed Services must outlive this.
+  // `exposed` must outlive this linker.
   void add(const ExposedServices& exposed) {
-    for (const AddressReference& own : exposed.addresses) {
-      Link link{.reference = own, .endpoints = exposed.endpoints};
+    for (const AddressReference& address : exposed.addresses) {
+      Link link{.reference = address, .endpoints = exposed.endpoints};
       std::erase_if(link.endpoints, [&](const ServiceEndpoint& endpoint) {
-        return !names_service(own, endpoint) || !endpoint.suggested_service.empty();
+        return !refers_to_service(address, endpoint) || !endpoint.suggested_service.empty();
       });
-      if (own.use == AddressUse::remote_write) {
-        link.endpoints = write_targets_.find_endpoints(own, exposed.place.file);
+      if (address.use == AddressUse::remote_write) {
+        link.endpoints = write_targets_.find_endpoints(address, exposed.place.file);
         for (ServiceEndpoint& endpoint : link.endpoints) endpoint.place = exposed.place;
       }
-      if (own.use == AddressUse::ring)
-        rings_.emplace(exposed.place.file,
-                       Ring{.reference = own,
-                            .name = name_of_place(exposed.is_output ? exposed.place : own.place),
-                            .tempo = exposed.place});
+      if (address.use == AddressUse::ring)
+        rings_.emplace(
+            exposed.place.file,
+            Ring{.reference = address,
+                 .name = format_location(exposed.is_output ? exposed.place : address.place),
+                 .tempo = exposed.place});
       else if (!link.endpoints.empty())
         links_.push_back(std::move(link));
     }
@@ -82,33 +84,39 @@ class Linker {
         endpoints_.emplace(endpoint.name + ' ' + endpoint.place.file, &endpoint);
   }
 
-  // The nearest endpoints count. A file that Compose mounts reaches only the services of that
-  // project.
+  // Links the address to the nearest matching endpoints. An address in a file that Compose mounts
+  // can reach only the services of that Compose project.
   void add(const AddressReference& reference) {
     const std::string& file = reference.place.file;
-    const auto projects = reference.is_in_cluster ? std::set<std::string>() : projects_of(file);
+    const auto projects =
+        reference.is_in_cluster ? std::set<std::string>() : find_compose_projects(file);
     if (reference.use == AddressUse::ring && projects.empty())
-      rings_.emplace(file, Ring{.reference = reference, .name = name_of_place(reference.place)});
+      rings_.emplace(file, Ring{.reference = reference, .name = format_location(reference.place)});
     has_ring_flag_ |= reference.use == AddressUse::ring_flag;
     if (reference.use >= AddressUse::ring) return;
     std::map<std::tuple<bool, std::size_t, bool, bool>, std::vector<ServiceEndpoint>> by_closeness;
-    for (const auto& [key, endpoint] : around(endpoints_, reference.name + ' ' + file)) {
-      const std::string& home = endpoint->place.file;
-      if (projects.empty() ? names_service(reference, *endpoint) && !are_apart(file, home)
+    for (const auto& [key, endpoint] : entries_near(endpoints_, reference.name + ' ' + file)) {
+      const std::string& endpoint_file = endpoint->place.file;
+      if (projects.empty() ? refers_to_service(reference, *endpoint) &&
+                                 !are_in_separate_clusters(file, endpoint_file)
                            : is_in_project(reference, *endpoint, projects))
-        by_closeness[{endpoint->suggested_service.empty(), path_closeness(home, file), home == file,
-                      endpoint->is_known}]
+        by_closeness[{endpoint->suggested_service.empty(), path_closeness(endpoint_file, file),
+                      endpoint_file == file, endpoint->is_known}]
             .push_back(*endpoint);
     }
     if (!by_closeness.empty()) links_.push_back({reference, by_closeness.rbegin()->second});
   }
 
-  // Tempos that join the same name are one ring, or the same one in several clusters.
+  // Adds a link for each Tempo ring that may merge with another ring, and returns all links. Tempo
+  // installations that join the same name count as one ring, or as copies of it in different
+  // clusters.
   std::vector<Link> links() && {
     for (const auto& [file, ring] : rings_) {
       if (has_ring_flag_ || !ring.tempo) continue;
-      for (const auto& [home, other] : around(rings_, file)) {
-        if (are_apart(file, home) || (other.tempo && !is_second(ring, other))) continue;
+      for (const auto& [other_file, other] : entries_near(rings_, file)) {
+        if (are_in_separate_clusters(file, other_file) ||
+            (other.tempo && !are_distinct_rings(ring, other)))
+          continue;
         links_.push_back(
             {ring.reference, {{.name = other.name, .place = *ring.tempo, .is_known = true}}});
         break;
@@ -120,28 +128,30 @@ class Linker {
  private:
   struct Ring {
     AddressReference reference;
-    std::string name;                 // where the user finds it
-    std::optional<Place> tempo = {};  // nullopt: it is Loki's or Mimir's
+    std::string name;                 // the ring's location, for messages
+    std::optional<Place> tempo = {};  // nullopt for a ring of Loki or Mimir
   };
 
-  [[nodiscard]] std::string name_of_place(const Place& place) const {
+  [[nodiscard]] std::string format_location(const Place& place) const {
     return external_references_.is_one_cluster ? place.file : place.text();
   }
 
-  [[nodiscard]] bool are_apart(std::string_view file, std::string_view other) const {
+  [[nodiscard]] bool are_in_separate_clusters(std::string_view file, std::string_view other) const {
     return !external_references_.is_one_cluster && are_in_different_clusters(file, other);
   }
 
-  [[nodiscard]] bool is_second(const Ring& a, const Ring& b) const {
-    const auto& [one, other] = std::tie(a.tempo->namespace_name, b.tempo->namespace_name);
+  [[nodiscard]] bool are_distinct_rings(const Ring& a, const Ring& b) const {
+    const auto& [namespace_a, namespace_b] =
+        std::tie(a.tempo->namespace_name, b.tempo->namespace_name);
     if (a.reference.name != b.reference.name) return true;
-    if (one == other || one.empty() || other.empty()) return false;
+    if (namespace_a == namespace_b || namespace_a.empty() || namespace_b.empty()) return false;
     return external_references_.is_one_cluster ||
            are_in_nested_directories(a.tempo->file, b.tempo->file);
   }
 
-  // The directories of the Compose files that mount the file.
-  [[nodiscard]] std::set<std::string> projects_of(std::string_view file) const {
+  // Returns the directories of the Compose files that mount the file or one of its parent
+  // directories.
+  [[nodiscard]] std::set<std::string> find_compose_projects(std::string_view file) const {
     const auto& mounted = external_references_.mounted;
     for (; !file.empty(); file = parent_of(file))
       if (const auto found = mounted.find(normalize_path(file)); found != mounted.end())
@@ -157,8 +167,8 @@ class Linker {
   std::vector<Link> links_;
 };
 
-void add_project(const std::string& file, Documents& documents,
-                 ExternalReferences& external_references) {
+void record_compose_mounts(const std::string& file, Documents& documents,
+                           ExternalReferences& external_references) {
   const std::string directory(directory_of(file));
   const auto mount = [&](const std::string& path) {
     if (!path.empty())
@@ -174,35 +184,39 @@ void add_project(const std::string& file, Documents& documents,
         mount(text.substr(0, text.find(':')));
 }
 
-void add_exposed_services(std::vector<InstallationDraft>& found, const Repository& repository) {
-  Documents documents;  // forgotten after the installations of each file
+void add_exposed_services(std::vector<InstallationDraft>& drafts, const Repository& repository) {
+  Documents documents;  // cleared whenever the file changes, to save memory
   std::string file;
-  for (InstallationDraft& one : found) {
-    if (std::exchange(file, one.declared.file) != one.declared.file)
+  for (InstallationDraft& draft : drafts) {
+    if (std::exchange(file, draft.declared_place.file) != draft.declared_place.file)
       documents = repository.documents.with_empty_cache();
-    one.installation.exposed = describe_declared_services(one, documents);
+    draft.installation.exposed = describe_declared_services(draft, documents);
   }
 }
 
 }  // namespace
 
-void finish_survey(std::vector<InstallationDraft> found, const Scopes& scopes,
+void finish_survey(std::vector<InstallationDraft> drafts, const Scopes& scopes,
                    Repository& repository, Survey& result) {
-  finalize_drafts(found, repository, result.unread);
-  std::set<std::string> replaced;  // files with a text for which an overlay has another
-  scopes.for_each(&Declarations::config_objects, [&](const ConfigObject& store, const Scope&) {
-    for (const Entry& entry : store.entries)
-      if (entry.is_replaced) replaced.insert({entry.place.file, repository.source_of(entry)});
-  });
+  finalize_drafts(drafts, repository, result.unread);
+  std::set<std::string> replaced;  // files with an entry that an overlay replaces
+  scopes.for_each(&Declarations::config_objects,
+                  [&](const ConfigObject& config_object, const Scope&) {
+                    for (const Entry& entry : config_object.entries)
+                      if (entry.is_replaced)
+                        replaced.insert({entry.place.file, repository.source_file_of(entry)});
+                  });
   for (const FileFacts& facts : repository.facts) {
     result.external_references.service_names.insert(facts.service_names.begin(),
                                                     facts.service_names.end());
-    if (facts.is_compose) add_project(facts.file, repository.documents, result.external_references);
+    if (facts.is_compose)
+      record_compose_mounts(facts.file, repository.documents, result.external_references);
     if (!replaced.contains(facts.file))
       std::ranges::copy(facts.references, std::back_inserter(result.external_references.mentions));
   }
-  add_exposed_services(found, repository);
-  for (InstallationDraft& one : found) result.installations.push_back(std::move(one.installation));
+  add_exposed_services(drafts, repository);
+  for (InstallationDraft& draft : drafts)
+    result.installations.push_back(std::move(draft.installation));
 }
 
 std::vector<Link> resolve_links(std::span<const ExposedServices> exposed_services,

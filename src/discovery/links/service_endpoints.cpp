@@ -1,4 +1,4 @@
-// What an installation shows to its neighbours. Knows nothing of other installations.
+// Computes the Services and addresses of a single installation.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -31,29 +31,32 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// What Tempo runs with.
-struct Process {
+// The configuration and the containers with which Tempo runs.
+struct TempoProcess {
   const Value* config = nullptr;
   std::vector<TempoContainer> containers = {};
 };
 
-// `otherwise` is for no text at all; a variable gives 0.
-std::int64_t last_number(const std::string& text, std::size_t otherwise) {
+// Parses the number after the last colon, such as a port. Returns `fallback` for an empty string,
+// and 0 for anything that is not a number, such as a variable.
+std::int64_t parse_trailing_number(const std::string& text, std::size_t fallback) {
   const auto last = text.substr(text.rfind(':') + 1);
-  return static_cast<std::int64_t>(text.empty() ? otherwise : parse_index(last).value_or(0));
+  return static_cast<std::int64_t>(text.empty() ? fallback : parse_index(last).value_or(0));
 }
 
-const Value* mapping_on_line(const Value& value, std::uint32_t line, const Documents& documents) {
+const Value* find_mapping_on_line(const Value& value, std::uint32_t line,
+                                  const Documents& documents) {
   if (!value.members.empty() && documents.place(value).line == line) return &value;
   for (const Value& item : value.items)
-    if (const Value* found = mapping_on_line(item, line, documents)) return found;
+    if (const Value* found = find_mapping_on_line(item, line, documents)) return found;
   for (const Member& member : value.members)
-    if (const Value* found = mapping_on_line(member.value, line, documents)) return found;
+    if (const Value* found = find_mapping_on_line(member.value, line, documents)) return found;
   return nullptr;
 }
 
-// A file may have thousands of releases, so only the document with this line is searched.
-const Value& document_at(const Place& place, Documents& documents) {
+// Returns the document that contains the location. A file may have thousands of releases, so
+// callers search only this document.
+const Value& find_document_at(const Place& place, Documents& documents) {
   static const Value none{};
   const Value* last = &none;
   const Documents::Parsed& parsed = documents.parsed(place.file);
@@ -66,26 +69,28 @@ const Value& document_at(const Place& place, Documents& documents) {
   return *last;
 }
 
-// Has the name and the namespace of the release. Flux puts a target namespace before that name.
-ServiceEndpoint release_endpoint(const InstallationDraft& found, Documents& documents) {
-  const Installation& one = found.installation;
+// Returns an endpoint with the release's name and namespace. Flux prefixes the name with the target
+// namespace.
+ServiceEndpoint release_endpoint(const InstallationDraft& draft, Documents& documents) {
+  const Installation& installation = draft.installation;
   ServiceEndpoint endpoint{.kind = ServiceEndpoint::Kind::of_chart,
-                           .name = one.tool == Tool::values ? "tempo" : one.name};
-  for (const Value* object : helm::objects_in(document_at(found.declared, documents))) {
-    const Value* own = mapping_on_line(*object, found.declared.line, documents);
-    if (own == nullptr) continue;
+                           .name = installation.tool == Tool::values ? "tempo" : installation.name};
+  for (const Value* object : helm::objects_in(find_document_at(draft.declared_place, documents))) {
+    const Value* declaration = find_mapping_on_line(*object, draft.declared_place.line, documents);
+    if (declaration == nullptr) continue;
     const auto target = text_at(*object, "spec.targetNamespace");
-    if (one.tool == Tool::flux && !target.empty()) endpoint.name.insert(0, target + '-');
-    endpoint.name =
-        text_at_or(*own, "releaseName", text_at_or(*own, "helm.releaseName", endpoint.name));
-    endpoint.namespace_name = text_at_or(*own, "namespace", target_namespace(*object));
+    if (installation.tool == Tool::flux && !target.empty()) endpoint.name.insert(0, target + '-');
+    endpoint.name = text_at_or(*declaration, "releaseName",
+                               text_at_or(*declaration, "helm.releaseName", endpoint.name));
+    endpoint.namespace_name = text_at_or(*declaration, "namespace", target_namespace(*object));
   }
-  if (endpoint.namespace_name.empty()) endpoint.namespace_name = found.declared.namespace_name;
+  if (endpoint.namespace_name.empty())
+    endpoint.namespace_name = draft.declared_place.namespace_name;
   return endpoint;
 }
 
-// The first of a container's ports is that for HTTP. The gateway is not an endpoint: it has its own
-// ports, and may name the tenant.
+// Returns the Services that the chart creates. A container's first port is its HTTP port. The
+// gateway is left out, because it has separate ports and may set the tenant header.
 std::vector<ServiceEndpoint> chart_endpoints(ServiceEndpoint endpoint, const Value& values,
                                              const helm::TenantFile& config) {
   if (config.tempo.containers.empty() || config.tempo.containers[0].ports.empty()) return {};
@@ -102,26 +107,26 @@ std::vector<ServiceEndpoint> chart_endpoints(ServiceEndpoint endpoint, const Val
   frontend.name += "-query-frontend";
   const auto http =
       text_at_or(values, "queryFrontend.service.httpMetricsPort", std::to_string(ports[0].number));
-  frontend.targets[last_number(http, 0)] = ports[0].number;
-  frontend.pods = last_number(text_at(values, "queryFrontend.replicas"), 1);
+  frontend.targets[parse_trailing_number(http, 0)] = ports[0].number;
+  frontend.pods = parse_trailing_number(text_at(values, "queryFrontend.replicas"), 1);
   return {endpoint, frontend};
 }
 
-void add_names_of_other_chart(const ServiceEndpoint& named,
-                              std::vector<ServiceEndpoint>& endpoints) {
+void add_endpoints_of_other_chart(const ServiceEndpoint& base_endpoint,
+                                  std::vector<ServiceEndpoint>& endpoints) {
   if (endpoints.size() == 2) {
-    endpoints.emplace_back(named).suggested_service = in_quotes(endpoints[0].name) +
-                                                      " for spans, and " +
-                                                      in_quotes(endpoints[1].name) + " for queries";
+    endpoints.emplace_back(base_endpoint).suggested_service =
+        in_quotes(endpoints[0].name) + " for spans, and " + in_quotes(endpoints[1].name) +
+        " for queries";
   } else if (endpoints.size() == 1) {
     for (const char* suffix : {"-distributor", "-query-frontend", "-gateway"}) {
-      endpoints.emplace_back(named).name += suffix;
-      endpoints.back().suggested_service = in_quotes(named.name);
+      endpoints.emplace_back(base_endpoint).name += suffix;
+      endpoints.back().suggested_service = in_quotes(base_endpoint.name);
     }
   }
 }
 
-// Only the names are known of them.
+// Returns the Services that either chart could create. Only their names are known.
 std::vector<ServiceEndpoint> possible_endpoints(const ServiceEndpoint& endpoint) {
   std::vector<ServiceEndpoint> endpoints;
   for (const char* suffix : {"", "-distributor", "-query-frontend"})
@@ -129,32 +134,34 @@ std::vector<ServiceEndpoint> possible_endpoints(const ServiceEndpoint& endpoint)
   return endpoints;
 }
 
-// Null unless the chart's release and all that it makes of the values are known.
-const helm::TenantFile* known_config(const RenderedRelease& release) {
-  const helm::TenantFiles& made = release.made;
+// Returns the rendered tempo.yaml, or null unless the chart's release and all of its output are
+// known.
+const helm::TenantFile* find_known_config(const RenderedRelease& release) {
+  const helm::TenantFiles& rendered_files = release.made;
   const auto is_variable = [](const Gap& gap) { return gap.kind == GapKind::variable; };
-  if (release.installation.tool == Tool::values || !made.unread.empty() || made.configs.empty() ||
-      !std::ranges::all_of(release.values_gaps, is_variable))
+  if (release.installation.tool == Tool::values || !rendered_files.unread.empty() ||
+      rendered_files.configs.empty() || !std::ranges::all_of(release.values_gaps, is_variable))
     return nullptr;
-  const helm::TenantFile& config = made.configs.front().back();
+  const helm::TenantFile& config = rendered_files.configs.front().back();
   return config.chart.empty() ? nullptr : &config;
 }
 
-// The tree borrows from the file and from `documents`.
-Value tree_of_config(const helm::TenantFile& config, Documents& documents) {
+// Parses the rendered tempo.yaml. The result borrows from `config` and `documents`.
+Value parse_config_tree(const helm::TenantFile& config, Documents& documents) {
   if (!config.origin) return documents.texts().read_made(config.text, {});
   auto parsed = documents.texts().read(config.text, *config.origin);
   return parsed ? std::move(parsed->back()) : Value();
 }
 
-std::map<std::int64_t, AddressUse> listeners_of(const Process& process, const std::string& tag) {
-  const auto written = [&](std::string_view path) -> std::optional<std::string> {
+std::map<std::int64_t, AddressUse> listeners_of(const TempoProcess& process,
+                                                const std::string& tag) {
+  const auto find_setting = [&](std::string_view path) -> std::optional<std::string> {
     if (find_path(*process.config, path) == nullptr) return std::nullopt;
     return text_at(*process.config, path);
   };
   std::optional<tempo::Version> version;
   if (const auto parsed = tempo::parse_version(tag)) version = parsed->version;
-  const tempo::ClientPorts ports = tempo::client_ports(written, process.containers, version);
+  const tempo::ClientPorts ports = tempo::client_ports(find_setting, process.containers, version);
   std::map<std::int64_t, AddressUse> listeners;
   if (ports.http) listeners[*ports.http] = AddressUse::query;
   if (ports.otlp_grpc) listeners[*ports.otlp_grpc] = AddressUse::otlp_grpc;
@@ -163,8 +170,9 @@ std::map<std::int64_t, AddressUse> listeners_of(const Process& process, const st
   return listeners;
 }
 
-// Enterprise Traces takes the tenant from a token.
-bool clients_need_tenant(const Process& process) {
+// Returns whether clients must send a tenant header. Grafana Enterprise Traces takes the tenant
+// from a token instead.
+bool clients_need_tenant(const TempoProcess& process) {
   const Value& config = *process.config;
   tempo::ConfigExcerpt excerpt;
   for (const std::string_view field : tempo::multitenancy_fields)
@@ -174,8 +182,9 @@ bool clients_need_tenant(const Process& process) {
   return !is_enterprise && effective.multitenancy().is_on() && !effective.has_unknown_flags();
 }
 
-// A `tls` without a certificate may be a variable, or be refused.
-std::map<AddressUse, bool> tls_of_receivers(const Value& config) {
+// Returns whether each OTLP receiver uses TLS. Omits a receiver whose `tls` block has no
+// certificate, because the block may be a variable or invalid.
+std::map<AddressUse, bool> read_receiver_tls(const Value& config) {
   std::map<AddressUse, bool> has_tls;
   for (const auto& [use, protocol] :
        {std::pair(AddressUse::otlp_grpc, "grpc"), {AddressUse::otlp_http, "http"}}) {
@@ -187,106 +196,116 @@ std::map<AddressUse, bool> tls_of_receivers(const Value& config) {
   return has_tls;
 }
 
-// Without a cluster IP, each port leads to itself.
-void add_settings(const Process& process, const std::string& tag, ServiceEndpoint& endpoint) {
+// Copies Tempo's settings into the endpoint. Headless and Compose services do not map ports, so
+// each of Tempo's ports maps to itself.
+void add_settings(const TempoProcess& process, const std::string& tag, ServiceEndpoint& endpoint) {
   endpoint.needs_tenant = clients_need_tenant(process);
-  endpoint.has_tls = tls_of_receivers(*process.config);
+  endpoint.has_tls = read_receiver_tls(*process.config);
   endpoint.listeners = listeners_of(process, tag);
   if (endpoint.kind < ServiceEndpoint::Kind::headless) return;
   endpoint.targets.clear();
   for (const auto& [port, use] : endpoint.listeners) endpoint.targets[port] = port;
 }
 
-// A single binary does not gossip, and has its query-frontend in the same process.
-std::vector<AddressReference> own_addresses(const Process& process, const Place& place,
-                                            const Documents& documents) {
+// Returns the addresses through which Tempo's components reach each other. A single binary has
+// none: it does not gossip, and its query-frontend runs in the same process.
+std::vector<AddressReference> find_internal_addresses(const TempoProcess& process,
+                                                      const Place& place,
+                                                      const Documents& documents) {
   const Value& config = *process.config;
-  std::vector<AddressReference> own;
+  std::vector<AddressReference> addresses;
   const auto add = [&](AddressUse use, const Value* address) {
     if (address == nullptr) return;
-    AddressReference& reference = own.emplace_back(parse_address(use, *address, {}, documents));
-    if (reference.place.file.empty()) reference.place = place;  // the chart has written it
+    AddressReference& reference =
+        addresses.emplace_back(parse_address(use, *address, {}, documents));
+    if (reference.place.file.empty()) reference.place = place;  // generated by the chart
   };
   tempo::ConfigExcerpt excerpt;
   excerpt.add("target", text_at_or(config, "target", "all"));
   if (process.containers.empty() || excerpt.effective_config(process.containers).is_single_binary())
-    return own;
+    return addresses;
   add(AddressUse::frontends, find_path(config, "querier.frontend_worker.frontend_address"));
   for (const Value& member : items_at(config, "memberlist.join_members"))
     add(AddressUse::members, &member);
   add(AddressUse::ring, find_unlabelled_ring(config));
-  return own;
+  return addresses;
 }
 
-// A name is looked up in the namespace of the Tempo, which its endpoints know best.
-void add_remote_writes(const Installation& one, const Value& config, const Documents& documents,
-                       ExposedServices& exposed) {
-  const std::string& space = exposed.endpoints.empty() ? one.place.namespace_name
-                                                       : exposed.endpoints.front().namespace_name;
+// Adds the metrics-generator's remote-write addresses. They are resolved in Tempo's namespace, for
+// which the endpoints are the most reliable source.
+void add_remote_writes(const Installation& installation, const Value& config,
+                       const Documents& documents, ExposedServices& exposed) {
+  const std::string& namespace_name = exposed.endpoints.empty()
+                                          ? installation.place.namespace_name
+                                          : exposed.endpoints.front().namespace_name;
   for (const Value& target : items_at(config, "metrics_generator.storage.remote_write")) {
     const Value* url = find_member(target, "url");
     if (url == nullptr || has_any_path(target, {"proxy_url"})) continue;
-    AddressReference write = parse_address(AddressUse::remote_write, *url, space, documents);
-    if (one.tool == Tool::compose && write.is_in_cluster) continue;
-    write.is_in_cluster = one.tool != Tool::compose;
-    if (write.place.file.empty()) {  // the chart has written it
-      write.place.file = one.place.file;
-      write.place.line = one.place.line;
+    AddressReference write =
+        parse_address(AddressUse::remote_write, *url, namespace_name, documents);
+    if (installation.tool == Tool::compose && write.is_in_cluster) continue;
+    write.is_in_cluster = installation.tool != Tool::compose;
+    if (write.place.file.empty()) {  // generated by the chart
+      write.place.file = installation.place.file;
+      write.place.line = installation.place.line;
     }
     exposed.addresses.push_back(std::move(write));
   }
 }
 
-ExposedServices described_services(const Installation& one, const Process& process,
-                                   std::vector<ServiceEndpoint> endpoints,
-                                   const Documents& documents) {
-  const auto lacks = [&](GapKind kind) {
-    return std::ranges::count(one.gaps, kind, &Gap::kind) > 0;
+ExposedServices build_exposed_services(const Installation& installation,
+                                       const TempoProcess& process,
+                                       std::vector<ServiceEndpoint> endpoints,
+                                       const Documents& documents) {
+  const auto has_gap = [&](GapKind kind) {
+    return std::ranges::count(installation.gaps, kind, &Gap::kind) > 0;
   };
   const bool is_known = process.config && !process.config->members.empty() &&
-                        !lacks(GapKind::values) && !lacks(GapKind::patch);
+                        !has_gap(GapKind::values) && !has_gap(GapKind::patch);
   for (ServiceEndpoint& endpoint : endpoints) {
-    endpoint.place = one.place;
-    endpoint.is_known =
-        is_known || (endpoint.kind == ServiceEndpoint::Kind::cluster_ip && !lacks(GapKind::patch));
-    if (is_known) add_settings(process, one.tempo_version, endpoint);
+    endpoint.place = installation.place;
+    endpoint.is_known = is_known || (endpoint.kind == ServiceEndpoint::Kind::cluster_ip &&
+                                     !has_gap(GapKind::patch));
+    if (is_known) add_settings(process, installation.tempo_version, endpoint);
   }
-  ExposedServices exposed{.place = one.place,
+  ExposedServices exposed{.place = installation.place,
                           .endpoints = std::move(endpoints),
                           .is_known = is_known,
-                          .is_output = one.exposed.is_output};
-  if (is_known && one.tool != Tool::compose)
-    exposed.addresses = own_addresses(process, one.place, documents);
-  if (is_known) add_remote_writes(one, *process.config, documents, exposed);
+                          .is_output = installation.exposed.is_output};
+  if (is_known && installation.tool != Tool::compose)
+    exposed.addresses = find_internal_addresses(process, installation.place, documents);
+  if (is_known) add_remote_writes(installation, *process.config, documents, exposed);
   return exposed;
 }
 
 }  // namespace
 
-ExposedServices describe_declared_services(const InstallationDraft& found, Documents& documents) {
-  const Installation& one = found.installation;
-  if (one.release) return {.place = one.place, .endpoints = {release_endpoint(found, documents)}};
-  Process process{.config = documents.find(found.config)};
-  for (const WorkloadContainer& reader : one.readers) process.containers.push_back(reader.process);
-  return described_services(one, process, found.endpoints, documents);
+ExposedServices describe_declared_services(const InstallationDraft& draft, Documents& documents) {
+  const Installation& installation = draft.installation;
+  if (installation.release)
+    return {.place = installation.place, .endpoints = {release_endpoint(draft, documents)}};
+  TempoProcess process{.config = documents.find(draft.config)};
+  for (const WorkloadContainer& reader : installation.readers)
+    process.containers.push_back(reader.process);
+  return build_exposed_services(installation, process, draft.endpoints, documents);
 }
 
 ExposedServices find_release_services(const RenderedRelease& release, Documents& documents) {
-  const Installation& one = release.installation;
-  if (one.exposed.endpoints.empty()) return {};
+  const Installation& installation = release.installation;
+  if (installation.exposed.endpoints.empty()) return {};
   const Value none{};
-  const Value* of_subchart = find_path(release.values.merged, one.release->subchart);
-  const Value& values = of_subchart == nullptr ? none : *of_subchart;
-  ServiceEndpoint endpoint = one.exposed.endpoints.front();
+  const Value* subchart_values = find_path(release.values.merged, installation.release->subchart);
+  const Value& values = subchart_values == nullptr ? none : *subchart_values;
+  ServiceEndpoint endpoint = installation.exposed.endpoints.front();
   endpoint.name = helm_fullname(endpoint.name, values);
-  const helm::TenantFile* config = known_config(release);
+  const helm::TenantFile* config = find_known_config(release);
   if (config == nullptr)
-    return described_services(one, {}, possible_endpoints(endpoint), documents);
-  const Value tree = tree_of_config(*config, documents);
-  const Process process{.config = &tree, .containers = config->tempo.containers};
+    return build_exposed_services(installation, {}, possible_endpoints(endpoint), documents);
+  const Value tree = parse_config_tree(*config, documents);
+  const TempoProcess process{.config = &tree, .containers = config->tempo.containers};
   auto endpoints = chart_endpoints(endpoint, values, *config);
-  if (items_at(values, "extraObjects").empty()) add_names_of_other_chart(endpoint, endpoints);
-  return described_services(one, process, std::move(endpoints), documents);
+  if (items_at(values, "extraObjects").empty()) add_endpoints_of_other_chart(endpoint, endpoints);
+  return build_exposed_services(installation, process, std::move(endpoints), documents);
 }
 
 }  // namespace tempo_admission::discovery

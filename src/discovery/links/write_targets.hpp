@@ -1,4 +1,4 @@
-// Leads the address of a remote write to the Prometheus that it names.
+// Resolves a remote-write address to the Prometheus servers that it points to.
 #pragma once
 
 #include <map>
@@ -8,21 +8,22 @@
 
 namespace tempo_admission::discovery {
 
-// Borrows the surroundings.
+// Borrows `external_references`, which must outlive this object.
 class WriteTargets {
  public:
   explicit WriteTargets(const ExternalReferences& external_references);
 
-  // One for each Prometheus behind the nearest Services of that name; none if the files have none.
-  // `home` is the file that declares the Tempo.
+  // Returns an endpoint for each Prometheus behind the nearest Services that match the address, or
+  // an empty list if the files define none. `tempo_file` is the file that declares the Tempo
+  // installation.
   [[nodiscard]] std::vector<ServiceEndpoint> find_endpoints(const AddressReference& write,
-                                                            const std::string& home) const;
+                                                            const std::string& tempo_file) const;
 
  private:
-  [[nodiscard]] bool may_reach(const AddressReference& write, const std::string& home,
+  [[nodiscard]] bool may_reach(const AddressReference& write, const std::string& tempo_file,
                                const AddressReference& other) const;
   [[nodiscard]] bool may_receiver_be_enabled(const AddressReference& write,
-                                             const std::string& home) const;
+                                             const std::string& tempo_file) const;
 
   bool is_one_cluster_;
   std::multimap<std::string, const AddressReference*> services_;  // by name

@@ -41,11 +41,11 @@ FileNames::FileNames(std::vector<std::string_view> files) : files_(std::move(fil
   std::ranges::sort(files_);
   for (const std::string_view file : files_)
     if (file.find("./") != file.npos || file.find("//") != file.npos)
-      if (auto shortest = normalize_path(file); shortest != file)
-        by_normalized_name_.emplace(std::move(shortest), file);
+      if (auto normalized = normalize_path(file); normalized != file)
+        by_normalized_name_.emplace(std::move(normalized), file);
 }
 
-std::string FileNames::from(std::string_view directory, std::string_view path) const {
+std::string FileNames::resolve(std::string_view directory, std::string_view path) const {
   if (path.starts_with('/')) return {};
   auto file = normalize_path(std::string(directory).append(path));
   if (std::ranges::binary_search(files_, std::string_view(file))) return file;
@@ -62,27 +62,28 @@ std::string FileNames::from(std::string_view directory, std::string_view path) c
 std::string FileNames::resolve_from_root(std::string_view directory, std::string_view path) const {
   if (path.starts_with('/')) path.remove_prefix(1);
   for (std::size_t end = 0;; end = directory.find('/', end) + 1) {
-    auto file = from(directory.substr(0, end), path);
+    auto file = resolve(directory.substr(0, end), path);
     if (!file.empty() || end == directory.size()) return file;
   }
 }
 
-std::span<const std::string_view> FileNames::below(std::string_view start) const {
-  const auto first = std::ranges::lower_bound(files_, start);
+std::span<const std::string_view> FileNames::with_prefix(std::string_view prefix) const {
+  const auto first = std::ranges::lower_bound(files_, prefix);
   return {first, std::partition_point(first, files_.end(),
-                                      [&](auto file) { return file.starts_with(start); })};
+                                      [&](auto file) { return file.starts_with(prefix); })};
 }
 
 std::size_t path_closeness(std::string_view a, std::string_view b) {
-  constexpr std::ptrdiff_t for_one_above = 1000;  // paths have fewer parts
+  constexpr std::ptrdiff_t score_per_common_parent =
+      1000;  // exceeds the number of components in any path
   const auto first = directories_of(a);
   const auto second = directories_of(b);
   const auto [rest, other] = std::ranges::mismatch(first, second);
   const auto shared = std::count_if(rest, first.end(), [&, from = other](std::string_view name) {
     return std::find(from, second.end(), name) != second.end();
   });
-  return static_cast<std::size_t>((rest - first.begin()) * for_one_above +
-                                  (first == second ? for_one_above / 2 : shared));
+  return static_cast<std::size_t>((rest - first.begin()) * score_per_common_parent +
+                                  (first == second ? score_per_common_parent / 2 : shared));
 }
 
 bool are_in_nested_directories(std::string_view a, std::string_view b) {

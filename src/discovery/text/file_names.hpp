@@ -1,5 +1,5 @@
-// The names of the files that references may lead to. A path that leads anywhere else, through
-// ".." or a link, finds nothing. Never asks a file system.
+// The set of file names to which references can resolve. A path that leads outside this set,
+// through ".." or a symlink, resolves to nothing. The file system is never accessed.
 #pragma once
 
 #include <map>
@@ -11,7 +11,7 @@
 
 namespace tempo_admission::discovery {
 
-// "a/b/" of "a/b/c.yaml"; empty without a directory.
+// Returns "a/b/" for "a/b/c.yaml", and an empty string for a file without a directory.
 [[nodiscard]] inline std::string_view directory_of(std::string_view file) {
   return file.substr(0, file.rfind('/') + 1);
 }
@@ -20,29 +20,30 @@ namespace tempo_admission::discovery {
   return file.substr(file.rfind('/') + 1);
 }
 
-// "a/" of "a/b/", and empty of "a/".
+// Returns "a/" for "a/b/", and an empty string for "a/".
 [[nodiscard]] inline std::string_view parent_of(std::string_view directory) {
   return directory_of(directory.substr(0, directory.size() - 1));
 }
 
-// Without ".", empty names, and ".." behind a name.
+// Removes "." and empty components, and resolves each ".." that follows a name.
 [[nodiscard]] std::string normalize_path(std::string_view path);
 
 class FileNames {
  public:
-  // The names must outlive this.
+  // The strings in `files` must outlive this object.
   explicit FileNames(std::vector<std::string_view> files);
 
-  // The file that a path from this directory leads to, as it was given; empty if there is none.
-  [[nodiscard]] std::string from(std::string_view directory, std::string_view path) const;
-  // The same for a path from the root of the repository that contains the directory. The root is
-  // not known: it is the outermost directory from which the path leads to a file.
+  // Resolves `path` relative to `directory`. Returns the file's name as it was passed to the
+  // constructor, or an empty string if there is no such file.
+  [[nodiscard]] std::string resolve(std::string_view directory, std::string_view path) const;
+  // Like resolve(), for a path relative to the root of the repository that contains `directory`.
+  // The root is unknown, so this uses the outermost parent directory from which the path resolves.
   [[nodiscard]] std::string resolve_from_root(std::string_view directory,
                                               std::string_view path) const;
-  // The files whose names start with this text, such as a directory, sorted.
-  [[nodiscard]] std::span<const std::string_view> below(std::string_view start) const;
+  // Returns the files whose names start with `prefix`, such as a directory, in sorted order.
+  [[nodiscard]] std::span<const std::string_view> with_prefix(std::string_view prefix) const;
 
-  // The paths with a hidden file or directory for which from() has found nothing so far.
+  // Returns the paths with a hidden file or directory that resolve() has failed to find so far.
   [[nodiscard]] const std::set<std::string>& missing_hidden_paths() const {
     return missing_hidden_paths_;
   }
@@ -50,8 +51,8 @@ class FileNames {
  private:
   mutable std::set<std::string> missing_hidden_paths_;
   std::vector<std::string_view> files_;  // sorted
-  std::map<std::string, std::string_view>
-      by_normalized_name_;  // those with "./" or "//", by their shortest names
+  // Only the files whose names are not normalized, because they contain "./" or "//".
+  std::map<std::string, std::string_view> by_normalized_name_;
 };
 
 }  // namespace tempo_admission::discovery

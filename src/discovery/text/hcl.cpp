@@ -21,46 +21,46 @@ class HclReader {
  public:
   explicit HclReader(std::string_view text) : text_(text), rest_(text), lines_(text) {}
 
-  // Reads up to the closing bracket. The members of an object and of a block differ only in that.
-  std::vector<Hcl> items(Kind kind, int depth) {
-    std::vector<Hcl> all;
+  // Reads the items of a list, call or object, up to the closing bracket or the end of the file.
+  std::vector<Hcl> read_items(Kind kind, int depth) {
+    std::vector<Hcl> parsed_items;
     for (skip_blanks("\n,"); !rest_.empty() && !skip_any("}])"); skip_blanks("\n,")) {
       const auto line = lines_.position(text_.size() - rest_.size()).line;
       auto key = kind == Kind::object ? read_key() : std::string();
-      Hcl& item = all.emplace_back(expression(depth));
+      Hcl& item = parsed_items.emplace_back(read_expression(depth));
       item.key = std::move(key);
       item.line = line;
     }
-    return all;
+    return parsed_items;
   }
 
  private:
   static constexpr int max_depth = 50;
 
-  [[nodiscard]] bool is_at(std::string_view characters) const {
+  [[nodiscard]] bool next_is_any_of(std::string_view characters) const {
     return !rest_.empty() && characters.find(rest_.front()) != characters.npos;
   }
 
   bool skip_any(std::string_view characters) {
-    const bool is_there = is_at(characters);
-    if (is_there) rest_.remove_prefix(1);
-    return is_there;
+    const bool is_match = next_is_any_of(characters);
+    if (is_match) rest_.remove_prefix(1);
+    return is_match;
   }
 
-  void skip_to(std::size_t at) { rest_.remove_prefix(std::min(at, rest_.size())); }
+  void skip_to(std::size_t offset) { rest_.remove_prefix(std::min(offset, rest_.size())); }
 
-  void skip_blanks(std::string_view more = {}) {
+  void skip_blanks(std::string_view extra_characters = {}) {
     while (true) {
-      if (is_at("#") || rest_.starts_with("//"))
+      if (next_is_any_of("#") || rest_.starts_with("//"))
         skip_to(rest_.find('\n'));
       else if (rest_.starts_with("/*"))
         skip_to(std::min(rest_.find("*/"), rest_.size()) + 2);
-      else if (!skip_any(" \t\r") && !skip_any(more))
+      else if (!skip_any(" \t\r") && !skip_any(extra_characters))
         return;
     }
   }
 
-  std::string word() {
+  std::string read_word() {
     const auto end = std::ranges::find_if(
         rest_, [](char c) { return !is_letter_or_digit(c) && c != '_' && c != '-' && c != '.'; });
     std::string text(rest_.begin(), end);
@@ -69,20 +69,21 @@ class HclReader {
   }
 
   // Quotes inside "${...}" do not end the string.
-  std::string string() {
+  std::string read_string() {
     std::string text;
     for (int open = 0; !rest_.empty() && (open > 0 || !skip_any("\"\n"));) {
-      if (is_at("{") && (open > 0 || text.ends_with('$'))) ++open;
-      if (open > 0 && is_at("}")) --open;
+      if (next_is_any_of("{") && (open > 0 || text.ends_with('$'))) ++open;
+      if (open > 0 && next_is_any_of("}")) --open;
       const bool is_escape = rest_.size() > 1 && skip_any("\\");
-      text += is_escape && is_at("n") ? '\n' : rest_.front();
+      text += is_escape && next_is_any_of("n") ? '\n' : rest_.front();
       skip_to(1);
     }
     return text;
   }
 
-  // "<<-" would remove the common indentation, which means nothing to YAML.
-  std::string heredoc() {
+  // Reads a heredoc. The common indentation of "<<-" is kept, because it makes no difference to
+  // YAML.
+  std::string read_heredoc() {
     const auto end = without_blanks_around(take_line(rest_), "<- \t\r");
     std::string text;
     while (!rest_.empty()) {
@@ -99,13 +100,14 @@ class HclReader {
     std::string key;
     for (auto size = rest_.npos; size != rest_.size() && !skip_any("=:"); skip_blanks()) {
       size = rest_.size();
-      const auto name = skip_any("\"") ? string() : word();
+      const auto name = skip_any("\"") ? read_string() : read_word();
       key += key.empty() || name.empty() ? name : '.' + name;
     }
     return key;
   }
 
-  // Skips from an opening bracket to its closing one, so that what follows keeps its place.
+  // Skips from an opening bracket to the matching closing bracket, so that parsing resumes at the
+  // right position.
   void skip_brackets() {
     for (std::size_t open = 0; !rest_.empty(); skip_blanks()) {
       if (skip_any("{[(")) {
@@ -113,18 +115,18 @@ class HclReader {
       } else if (skip_any("}])")) {
         if (--open == 0) return;
       } else {
-        term(max_depth);
+        read_term(max_depth);
       }
     }
   }
 
-  // What is nested too deeply counts as an expression whose value is not known.
-  Hcl term(int depth) {
-    if (skip_any("\"")) return {.kind = Kind::string, .text = string()};
-    if (rest_.starts_with("<<")) return {.kind = Kind::string, .text = heredoc()};
-    Hcl value{.kind = Kind::word, .text = word()};
-    if (!value.text.empty() && (!is_at("(") || depth == max_depth)) return value;
-    if (!is_at("{[(")) {
+  // A term that is nested deeper than `max_depth` becomes `Kind::other`.
+  Hcl read_term(int depth) {
+    if (skip_any("\"")) return {.kind = Kind::string, .text = read_string()};
+    if (rest_.starts_with("<<")) return {.kind = Kind::string, .text = read_heredoc()};
+    Hcl value{.kind = Kind::word, .text = read_word()};
+    if (!value.text.empty() && (!next_is_any_of("(") || depth == max_depth)) return value;
+    if (!next_is_any_of("{[(")) {
       skip_to(1);
       return {};
     }
@@ -132,17 +134,17 @@ class HclReader {
       skip_brackets();
       return {};
     }
-    value.kind = is_at("{") ? Kind::object : is_at("[") ? Kind::list : Kind::call;
+    value.kind = next_is_any_of("{") ? Kind::object : next_is_any_of("[") ? Kind::list : Kind::call;
     skip_to(1);
-    value.items = items(value.kind, depth + 1);
+    value.items = read_items(value.kind, depth + 1);
     return value;
   }
 
-  Hcl expression(int depth) {
+  Hcl read_expression(int depth) {
     Hcl value;
     skip_blanks();
-    for (bool is_first = true; !rest_.empty() && !is_at("\n,}])"); skip_blanks()) {
-      value = term(depth);
+    for (bool is_first = true; !rest_.empty() && !next_is_any_of("\n,}])"); skip_blanks()) {
+      value = read_term(depth);
       if (!std::exchange(is_first, false)) value = {};
     }
     return value;
@@ -161,7 +163,7 @@ const Hcl* Hcl::find(std::string_view name) const {
 }
 
 Hcl read_hcl(std::string_view text) {
-  return {.kind = Kind::object, .items = HclReader(text).items(Kind::object, 0)};
+  return {.kind = Kind::object, .items = HclReader(text).read_items(Kind::object, 0)};
 }
 
 }  // namespace tempo_admission::discovery

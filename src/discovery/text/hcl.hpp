@@ -1,4 +1,4 @@
-// Reads Terraform's language as far as literal values go. Evaluates nothing.
+// Parses the literal values of Terraform's language (HCL). Does not evaluate expressions.
 #pragma once
 
 #include <cstdint>
@@ -8,13 +8,14 @@
 
 namespace tempo_admission::discovery {
 
-// A block, an attribute or an item. A block is an object whose key has its labels: "variable.tag".
+// An HCL block, attribute or list item. A block is an object whose key joins its type and labels,
+// as in "variable.tag".
 struct Hcl {
-  // word: a number, a boolean, null or a reference. other: any expression with an operator.
+  // `word` is a number, a boolean, null or a reference. `other` is any expression with an operator.
   enum class Kind : std::uint8_t { other, word, string, list, object, call };
   Kind kind = Kind::other;
   std::string key = {};
-  std::string text = {};  // of a string, with its "${...}"; of a call, the function's name
+  std::string text = {};  // a string including its "${...}", a word, or a called function's name
   std::vector<Hcl> items = {};
   std::uint32_t line = 1;
 
@@ -22,7 +23,8 @@ struct Hcl {
   [[nodiscard]] const Hcl* find(std::string_view name) const;
 };
 
-// The file as an object. Total, and takes linear time: what is not understood is `other`.
+// Parses the file into an object in linear time. Never fails: unsupported syntax becomes
+// `Kind::other`.
 [[nodiscard]] Hcl read_hcl(std::string_view text);
 
 }  // namespace tempo_admission::discovery

@@ -24,7 +24,7 @@ void add_objects(const Value& tree, const Address& address, const Documents& doc
   if (kind.ends_with("List") && find_member(tree, "items") != nullptr) {
     std::size_t number = 0;
     for (const Value& item : items_at(tree, "items"))
-      add_objects(item, address.below("items").below(std::to_string(number++)), documents, objects);
+      add_objects(item, address.child("items").child(std::to_string(number++)), documents, objects);
     return;
   }
   Place place{address.file, documents.place(tree).line, text_at(tree, "metadata.namespace")};
@@ -37,10 +37,10 @@ void add_objects(const Value& tree, const Address& address, const Documents& doc
                      .manifests = {{&tree, address}}});
 }
 
-// The keys that tools have for patches of what a chart renders.
-constexpr std::string_view keys_of_patches = "postRenderers jsonPatches strategicMergePatches";
-// The keys that can change or remove anything.
-constexpr std::string_view keys_of_programs =
+// The keys with which tools patch a chart's output.
+constexpr std::string_view patch_keys = "postRenderers jsonPatches strategicMergePatches";
+// Keys that can change or remove anything, such as by running a plugin.
+constexpr std::string_view unrestricted_keys =
     "transformers vars openapi plugin kustomize postRenderer valuesMerge";
 
 bool is_empty(const Value& value) {
@@ -48,45 +48,46 @@ bool is_empty(const Value& value) {
                                         : value.items.empty() && value.members.empty();
 }
 
-// `known` may allow a key with one value only: "valuesMerge=override". "x-" marks an extension.
-bool is_harmless_key(const std::string& path, const Value& value, std::string_view known) {
-  return is_listed(path, known) || is_listed(path + '=' + text_at(value, ""), known) ||
+// Returns whether the key is known, empty, or an extension ("x-"). `known_keys` may allow a key
+// with only one value, as in "valuesMerge=override".
+bool is_harmless_key(const std::string& path, const Value& value, std::string_view known_keys) {
+  return is_listed(path, known_keys) || is_listed(path + '=' + text_at(value, ""), known_keys) ||
          is_empty(value) || path.starts_with("x-");
 }
 
 void add_gaps_for_unknown_keys(const Value& mapping, const std::string& prefix,
-                               std::string_view known, const Documents& documents,
+                               std::string_view known_keys, const Documents& documents,
                                std::vector<Gap>& gaps) {
   for (const Member& member : mapping.members) {
     const std::string path = prefix + member.key;
-    if (is_harmless_key(path, member.value, known)) continue;
+    if (is_harmless_key(path, member.value, known_keys)) continue;
     const bool has_known_keys =
-        member.value.kind == NodeKind::mapping && has_any_word(known, {' ' + path + '.'});
+        member.value.kind == NodeKind::mapping && has_any_word(known_keys, {' ' + path + '.'});
     if (has_known_keys) {
-      add_gaps_for_unknown_keys(member.value, path + '.', known, documents, gaps);
+      add_gaps_for_unknown_keys(member.value, path + '.', known_keys, documents, gaps);
       continue;
     }
-    const bool is_patch = is_listed(path, keys_of_patches);
+    const bool is_patch = is_listed(path, patch_keys);
     if (is_patch && !may_change_tempo(member.value)) continue;
-    const bool may_change_anything = is_patch || is_listed(path, keys_of_programs);
+    const bool may_change_anything = is_patch || is_listed(path, unrestricted_keys);
     gaps.push_back(unfollowed_key_gap(documents.place(member), path,
                                       may_change_anything ? GapKind::patch : GapKind::values));
   }
 }
 
-Installation resource_of(const Object& object) {
-  Installation one{.place = object.origin.place,
-                   .tool = Tool::tempo_operator,
-                   .name = object.name,
-                   .resource_kind = std::string(helm::kind_of_resource(*object.tree)),
-                   .tempo_version = helm::tempo_of_resource(*object.tree),
-                   .gaps = object.origin.gaps,
-                   .build = object.origin.build,
-                   .storage_secret = "Secret/" + helm::storage_secret_of(*object.tree)};
-  if (one.resource_kind.empty())
-    one.gaps.push_back(
-        {one.place, "its kind is neither TempoStack nor TempoMonolithic", GapKind::file});
-  return one;
+Installation read_operator_resource(const Object& object) {
+  Installation installation{.place = object.origin.place,
+                            .tool = Tool::tempo_operator,
+                            .name = object.name,
+                            .resource_kind = std::string(helm::kind_of_resource(*object.tree)),
+                            .tempo_version = helm::tempo_of_resource(*object.tree),
+                            .gaps = object.origin.gaps,
+                            .build = object.origin.build,
+                            .storage_secret = "Secret/" + helm::storage_secret_of(*object.tree)};
+  if (installation.resource_kind.empty())
+    installation.gaps.push_back(
+        {installation.place, "its kind is neither TempoStack nor TempoMonolithic", GapKind::file});
+  return installation;
 }
 
 }  // namespace
@@ -124,9 +125,9 @@ bool may_change_tempo(const Value& patch) {
   return mentions(patch, {"ConfigMap", ".yaml", "image", "args", "command", "configMap"});
 }
 
-void add_gaps_for_unknown_keys(const Value& mapping, std::string_view known,
+void add_gaps_for_unknown_keys(const Value& mapping, std::string_view known_keys,
                                const Documents& documents, std::vector<Gap>& gaps) {
-  add_gaps_for_unknown_keys(mapping, {}, ' ' + std::string(known), documents, gaps);
+  add_gaps_for_unknown_keys(mapping, {}, ' ' + std::string(known_keys), documents, gaps);
 }
 
 void add_declarations(const Object& object, Documents& documents, Declarations& declared) {
@@ -137,7 +138,8 @@ void add_declarations(const Object& object, Documents& documents, Declarations& 
     return declared.claims.push_back({object.origin, "claim " + in_quotes(object.name),
                                       text_at(*object.tree, "spec.storageClassName")});
   if (object.kind == "Service") return declared.services.push_back(read_service_object(object));
-  if (helm::is_for_operator(*object.tree)) return declared.resources.push_back(resource_of(object));
+  if (helm::is_for_operator(*object.tree))
+    return declared.resources.push_back(read_operator_resource(object));
   append(declared.containers, find_tempo_containers(object, documents));
   add_references(object, documents, declared);
 }

@@ -1,5 +1,5 @@
-// A Kubernetes object, or another document, as it is written or as kustomize has changed it:
-// what it declares, and which of its keys are not understood. Knows nothing of other objects.
+// Defines `Object`, a Kubernetes object or other YAML document together with kustomize's changes to
+// it, and the functions that extract declarations and gaps from a single object.
 #pragma once
 
 #include <array>
@@ -22,67 +22,75 @@
 namespace tempo_admission::discovery {
 
 struct Object {
-  // The object as it was first written, or one of its merge patches.
+  // The object's original definition, or one of the merge patches applied to it.
   struct Manifest {
     const yaml::Value* tree = nullptr;
     Address address;
-    bool is_in_file = true;  // false: in a string
+    bool is_in_file = true;  // false if it is embedded in a string
   };
   const yaml::Value* tree = nullptr;
   Address address = {};
   Origin origin = {};
   std::string kind = {};
-  std::string name = {};  // without prefix and suffix
+  std::string name = {};  // without kustomize's prefix and suffix
   std::string original_namespace = {};
   std::vector<Manifest> manifests = {};
-  std::vector<Entry> generated = {};               // they win over the keys in `tree`
-  std::map<std::string, std::string> labels = {};  // that kustomize adds
+  std::vector<Entry> generated = {};  // entries from generators; they override the keys in `tree`
+  std::map<std::string, std::string> labels = {};  // the labels that kustomize adds
   bool is_application_set_element =
-      false;  // of an ApplicationSet, whose place stands for all that it declares
+      // True for an Application that was expanded from an ApplicationSet's list element. Everything
+      // that it declares is located at that element.
+      false;
 };
 
-// The documents of a file, with the items of Lists in their place. None if it is not valid YAML.
+// Returns the file's documents, with each List replaced by its items. Returns an empty list if the
+// file is not valid YAML.
 [[nodiscard]] std::vector<Object> read_objects(const std::string& file, Documents& documents);
 
-// "NAME/INSTANCE" of the labels app.kubernetes.io/name and instance; empty if one is missing.
+// Returns "NAME/INSTANCE" from the labels app.kubernetes.io/name and app.kubernetes.io/instance, or
+// an empty string if either is missing.
 [[nodiscard]] std::string release_label_of(const yaml::Value& object);
 
-// Whether a patch of the objects that a chart renders may change what Tempo reads, or how.
+// Returns whether a patch to a chart's output may change Tempo's files, image or flags.
 [[nodiscard]] bool may_change_tempo(const Value& patch);
 
-// The gap that a key or a flag leaves which is not understood.
+// Returns the gap for a key or flag that discovery does not understand.
 [[nodiscard]] Gap unfollowed_key_gap(Place place, std::string_view key,
                                      GapKind kind = GapKind::values);
 
-// Gap::only_value for the name of a parameter: "a.b" of "a.b" and of "a.b[0].c". Empty if the name
-// has a variable.
+// Returns the value path that a --set parameter affects, for Gap::only_value. Both "a.b" and
+// "a.b[0].c" give "a.b". Returns an empty string if the name contains a variable.
 [[nodiscard]] std::string value_path_of_parameter(std::string_view parameter);
 
-// The same from the values of a subchart. A path that leads elsewhere stays as it is.
+// Makes a value path relative to the subchart's values. A path outside the subchart is returned
+// unchanged.
 [[nodiscard]] std::string relative_to_subchart(const std::string& path,
                                                const std::string& subchart);
 
-// Adds a gap for each key of the mapping that is not among the `known` ones. A known key is "key",
-// "key.inner" if only some keys below it are known, or "key=value" if only that value is.
-void add_gaps_for_unknown_keys(const Value& mapping, std::string_view known,
+// Adds a gap for each key of the mapping that is not in `known_keys`, a space-separated list. An
+// item is "key", or "key.inner" to allow only some nested keys, or "key=value" to allow only one
+// value.
+void add_gaps_for_unknown_keys(const Value& mapping, std::string_view known_keys,
                                const Documents& documents, std::vector<Gap>& gaps);
 
-// No other chart than Tempo's has these values.
+// Value paths that only Tempo's charts have.
 inline constexpr auto tempo_only_value_paths = std::to_array<std::string_view>(
     {"per_tenant_overrides", "global_overrides", "traces.otlp.grpc.enabled",
      "traces.otlp.http.enabled", "traces.jaeger", "storage.trace", "metricsGenerator", "tempoQuery",
      "tempo.structuredConfig", "tempo.receivers", "tempo.overrides"});
 
-// Whether values have a setting that only Tempo's charts have, also below the name of a subchart.
+// Returns whether the values have a setting that only Tempo's charts have, either at the top level
+// or under the name of a Tempo subchart.
 [[nodiscard]] bool has_tempo_values(const yaml::Value& values);
-// The same for a mapping, or for a string that holds one.
+// Like has_tempo_values(), but `value` may also be a string with embedded YAML.
 [[nodiscard]] bool contains_tempo_values(const yaml::Value& value, helm::Packing packing,
                                          Documents& documents);
 
 // Whether the chart is one of Tempo's, or has one of them as a subchart.
 [[nodiscard]] bool installs_tempo(std::string_view chart);
 
-// `name` is what Helm is given: "grafana/tempo", "oci://host/tempo:1.24.4" or "./chart".
+// Sets the release's chart from a Helm chart argument, such as "grafana/tempo",
+// "oci://host/tempo:1.24.4" or "./chart".
 void set_chart_name(const std::string& name, ReleaseReference& release);
 
 // Adds the releases and chart sources of a document.
@@ -92,47 +100,51 @@ void add_references(const Object& object, Documents& documents, Declarations& de
 
 struct GeneratedObject {
   Object object;
-  std::string behavior;  // "merge" and "replace" change an object of a base
+  std::string behavior;  // "merge" and "replace" modify an object from a base
 };
 
-// What the configMapGenerator and secretGenerator of a kustomization make.
+// Returns the objects that a kustomization's configMapGenerator and secretGenerator create.
 [[nodiscard]] std::vector<GeneratedObject> read_generators(const yaml::Value& kustomization,
                                                            Documents& documents);
 
-// The value of per_tenant_override_config in the text of a tempo.yaml, which need not be valid.
+// Returns the value of per_tenant_override_config in a tempo.yaml, or an empty string. Searches the
+// text, so the file need not be valid YAML.
 [[nodiscard]] std::string find_overrides_path(std::string_view config);
 
-// Adds what a container's `mount` shows of `source`: a volume, or a source of a projected one.
+// Adds the mounts through which a container's `mount` exposes `source`. `source` is a volume, or
+// one source of a projected volume.
 void add_volume_mounts(const yaml::Value& source, const yaml::Value& mount,
                        std::vector<Mount>& mounts);
 
-// Anything but an object with pods has none.
+// Returns the containers that may run Tempo. Returns an empty list for an object without pods.
 [[nodiscard]] std::vector<Container> find_tempo_containers(const Object& object,
                                                            const Documents& documents);
 [[nodiscard]] Service read_service_object(const Object& object);
 
-// Sets the image and the command line, of which it reads a shell's. Returns false if the container
-// cannot be one that reads a tempo.yaml. `name` is the container's own.
+// Sets the container's image and command line, unwrapping `sh -c`. Returns false if the container
+// cannot be reading a tempo.yaml. `name` is the container's name, not the workload's.
 [[nodiscard]] bool set_image_and_command(Container& container, std::string_view name,
                                          std::string image, std::vector<std::string> words);
 
-// "registry:5000/grafana/tempo" of "registry:5000/grafana/tempo:2.10.1@sha256:...".
+// Strips the tag and digest: "registry:5000/grafana/tempo:2.10.1@sha256:..." gives
+// "registry:5000/grafana/tempo".
 [[nodiscard]] std::string_view image_name(std::string_view image);
 
-// Adds the object if it has a say in whether declared tokens and limits take effect.
+// Adds the object to `access_objects` if it affects whether declared tokens and limits take effect.
 void add_access_object(const yaml::Value& object, const Place& place,
-                       std::vector<AccessObject>& all);
+                       std::vector<AccessObject>& access_objects);
 
-// Of a mapping from labels to their values.
+// Builds a selector that requires every label in the mapping.
 [[nodiscard]] kube::LabelSelector selector_for_labels(std::span<const yaml::Member> labels);
 
-// Whether one of a NetworkPolicy's peers stands for all pods, or for all addresses.
+// Returns whether a NetworkPolicy peer matches all pods or all IP addresses.
 [[nodiscard]] bool is_allow_all_peer(const yaml::Value& peer);
 
-// `ours` is the nginx.conf of a gateway that takes declared tokens.
-[[nodiscard]] AccessObject::Kind classify_gateway(std::string_view ours);
+// Returns `gateway_rules` if the gateway's nginx.conf passes all checks, and `gateway` otherwise.
+// The gateway must be one that uses declared tokens.
+[[nodiscard]] AccessObject::Kind classify_gateway(std::string_view nginx_config);
 
-// Adds what the object says about releases, their values and containers.
+// Adds everything that the object declares, such as releases, ConfigMaps, Services and containers.
 void add_declarations(const Object& object, Documents& documents, Declarations& declared);
 
 }  // namespace tempo_admission::discovery

@@ -1,5 +1,5 @@
-// Sources: kyaml/yaml/merge2 and api/filters/patchjson6902 of kustomize. tests/e2e compares the
-// results with it.
+// Applies kustomize's patches. Sources: kyaml/yaml/merge2 and api/filters/patchjson6902 of
+// kustomize. tests/e2e compares the results with the real kustomize.
 #include <utility>
 
 #include <algorithm>
@@ -16,7 +16,8 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// kustomize merges the lists of the kinds whose schema it knows, and replaces all others.
+// Returns the key by which the items of `list` are merged, or an empty string if a patch replaces
+// the list. kustomize merges lists only for kinds whose schema it knows.
 std::string_view merge_key_of(std::string_view kind, std::string_view list) {
   if (!is_listed(kind, "Deployment StatefulSet DaemonSet ReplicaSet Pod Job CronJob Service"))
     return {};
@@ -72,7 +73,7 @@ class StrategicMerge {
       if (merged.contains(key)) value.members.push_back(std::move(merged[key]));
   }
 
-  // The items of the patch come first.
+  // Merges two lists by `merge_key`. In the result, the items from the patch come first.
   void merge_items(Value& value, const Value& patch, std::string_view merge_key) {
     std::vector<Value> rest = std::exchange(value.items, {});
     for (const Value& change : patch.items) {
@@ -82,20 +83,20 @@ class StrategicMerge {
       }
       const auto name = text_at(change, merge_key);
       if (name.empty()) is_understood = false;
-      const auto same =
-          std::ranges::find(rest, name, [&](auto& one) { return text_at(one, merge_key); });
-      Value item = same == rest.end() ? Value() : std::move(*same);
-      if (same != rest.end()) rest.erase(same);
+      const auto found = std::ranges::find(
+          rest, name, [&](auto& candidate) { return text_at(candidate, merge_key); });
+      Value item = found == rest.end() ? Value() : std::move(*found);
+      if (found != rest.end()) rest.erase(found);
       if (merge(item, change, {})) value.items.push_back(std::move(item));
     }
     append(value.items, rest);
   }
 
   std::string kind_;
-  bool is_top_ = true;  // a patch with a target need not have its kind
+  bool is_top_ = true;  // a patch with a `target` may have a different kind
 };
 
-// A merge also removes each key without a value, but not one with the word null.
+// Removes keys without a value ("key:"), as kustomize's merge does. An explicit `null` is kept.
 void remove_bare_keys(Value& value) {
   std::erase_if(value.members, [](const Member& member) {
     return is_null(member.value) && member.value.source && member.value.source.text().empty();
@@ -103,7 +104,7 @@ void remove_bare_keys(Value& value) {
   for (Member& member : value.members) remove_bare_keys(member.value);
 }
 
-std::string unescaped_token(std::string_view token) {
+std::string unescape_pointer_token(std::string_view token) {
   std::string key;
   for (std::size_t i = 0; i < token.size(); ++i) {
     const bool is_escape = token[i] == '~' && i + 1 < token.size();
@@ -112,45 +113,49 @@ std::string unescaped_token(std::string_view token) {
   return key;
 }
 
-Value* child_of(Value& value, const std::string& key) {
+Value* find_child(Value& value, const std::string& key) {
   const auto index = parse_index(key);
   if (value.kind != NodeKind::sequence) return find_member(value, key);
   return index && *index < value.items.size() ? &value.items[*index] : nullptr;
 }
 
-// `added` is null to remove the item.
-bool change_item(Value& list, const std::string& key, std::string_view op, const Value* added) {
+// Applies a JSON patch operation to a list. `added` is null for "remove". Returns false if the
+// index is invalid.
+bool apply_list_operation(Value& list, const std::string& key, std::string_view op,
+                          const Value* added) {
   const auto index = key == "-" ? list.items.size() : parse_index(key).value_or(key.npos);
   if (index > list.items.size() || (op != "add" && index == list.items.size())) return false;
-  auto at = list.items.begin() + static_cast<std::ptrdiff_t>(index);
-  if (op != "add") at = list.items.erase(at);
-  if (added != nullptr) list.items.insert(at, *added);
+  auto position = list.items.begin() + static_cast<std::ptrdiff_t>(index);
+  if (op != "add") position = list.items.erase(position);
+  if (added != nullptr) list.items.insert(position, *added);
   return true;
 }
 
-// The value that holds the last token of a JSON pointer; null if there is none.
-Value* holder_of(Value& object, std::string_view pointer) {
+// Returns the mapping or list that contains the target of a JSON pointer, or null if there is none.
+Value* find_pointer_parent(Value& object, std::string_view pointer) {
   Value* parent = &object;
   for (const auto token : split(pointer.substr(1, pointer.rfind('/')), '/')) {
-    parent = child_of(*parent, unescaped_token(token));
+    parent = find_child(*parent, unescape_pointer_token(token));
     if (parent == nullptr) return nullptr;
   }
   return parent->kind == NodeKind::scalar ? nullptr : parent;
 }
 
-// kustomize lets `replace` add a key, too. A new key counts as written at the operation's path.
+// Applies one JSON patch operation, and returns false if that fails. As in kustomize, `replace` may
+// also add a key. A new key gets the location of the operation's `path`.
 bool apply_operation(Value& object, const Value& operation) {
   const auto op = text_at(operation, "op");
   const auto path = text_at(operation, "path");
-  if (op == "test") return true;  // if it does not hold, nothing is deployed
+  if (op == "test") return true;  // if the test fails, nothing is deployed anyway
   const Value* added = is_listed(op, "add replace") ? find_member(operation, "value") : nullptr;
   const bool is_understood = op == "remove" || added != nullptr;
   if (!is_understood || !path.starts_with('/')) return false;
-  Value* parent = holder_of(object, path);
+  Value* parent = find_pointer_parent(object, path);
   if (parent == nullptr) return false;
-  const auto key = unescaped_token(path.substr(path.rfind('/') + 1));
-  if (parent->kind == NodeKind::sequence) return change_item(*parent, key, op, added);
-  const auto removed = std::erase_if(parent->members, [&](auto& one) { return one.key == key; });
+  const auto key = unescape_pointer_token(path.substr(path.rfind('/') + 1));
+  if (parent->kind == NodeKind::sequence) return apply_list_operation(*parent, key, op, added);
+  const auto removed =
+      std::erase_if(parent->members, [&](auto& member) { return member.key == key; });
   if (added == nullptr) return removed > 0;
   parent->members.push_back(
       {.key = key, .written = find_member(operation, "path")->source, .value = *added});

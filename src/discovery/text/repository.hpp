@@ -1,4 +1,4 @@
-// The files among which references are followed, and what is known of them.
+// The files that references can resolve to, with their facts and parsed documents.
 #pragma once
 
 #include <initializer_list>
@@ -17,43 +17,44 @@ namespace tempo_admission::discovery {
 
 class Repository {
  public:
-  // Borrows all. `files` are the names of all files, whether or not they were examined.
+  // Borrows all arguments. `files` lists every file, including those that were not examined.
   Repository(std::span<const FileFacts> examined, std::vector<std::string_view> files,
              Documents& parsed)
       : facts(examined), names(std::move(files)), documents(parsed) {
-    for (const FileFacts& one : facts) {
-      by_file_.emplace(one.file, &one);
-      for (const ConfigObject& store : one.declared.config_objects)
-        config_objects.add(store.name, store.origin.place, store);
+    for (const FileFacts& file_facts : facts) {
+      by_file_.emplace(file_facts.file, &file_facts);
+      for (const ConfigObject& config_object : file_facts.declared.config_objects)
+        config_objects.add(config_object.name, config_object.origin.place, config_object);
     }
   }
 
-  // They have no file if it was not examined.
+  // Returns the file's facts. If the file was not examined, they are empty, including `file`.
   [[nodiscard]] const FileFacts& facts_of(std::string_view file) const {
     static const FileFacts none;
     const auto found = by_file_.find(file);
     return found == by_file_.end() ? none : *found->second;
   }
 
-  // The first of these files that the directory has; empty if it has none.
+  // Returns the first of `files` that exists in `directory`, or an empty string.
   [[nodiscard]] std::string find_first_file(std::string_view directory,
                                             std::initializer_list<std::string_view> files) const {
     for (const std::string_view name : files)
-      if (auto file = names.from(directory, name); !file.empty()) return file;
+      if (auto file = names.resolve(directory, name); !file.empty()) return file;
     return {};
   }
 
-  // Empty unless kustomize makes the entry of one of the files.
-  [[nodiscard]] std::string source_of(const Entry& entry) const {
+  // Returns the file from which kustomize generates the entry. Returns an empty string if the entry
+  // is not generated from a file, or if the file is missing.
+  [[nodiscard]] std::string source_file_of(const Entry& entry) const {
     return entry.generated_from.empty()
                ? ""
-               : names.from(directory_of(entry.place.file), entry.generated_from);
+               : names.resolve(directory_of(entry.place.file), entry.generated_from);
   }
 
   std::span<const FileFacts> facts;
   FileNames names;
   Documents& documents;
-  Nearest<const ConfigObject> config_objects;  // as they are written
+  Nearest<const ConfigObject> config_objects;  // as defined in the files, before kustomize
 
  private:
   std::map<std::string_view, const FileFacts*> by_file_;

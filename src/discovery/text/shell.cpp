@@ -16,11 +16,11 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// What is one word whatever is in it. The last is a variable of just.
+// A construct that is part of one word, whatever it contains. "{{" starts a variable in a justfile.
 struct ShellGroup {
   std::string_view start;
   char end;
-  std::string_view written_start;
+  std::string_view normalized_start;
 };
 constexpr auto groups = std::to_array<ShellGroup>({{"$(", ')', "$("},
                                                    {"${", '}', "${"},
@@ -48,12 +48,12 @@ class ShellReader {
 
  private:
   bool skip(std::string_view start) {
-    const bool is_there = rest_.starts_with(start);
-    if (is_there) rest_.remove_prefix(start.size());
-    return is_there;
+    const bool is_match = rest_.starts_with(start);
+    if (is_match) rest_.remove_prefix(start.size());
+    return is_match;
   }
 
-  char take() {
+  char take_char() {
     const char c = rest_.front();
     rest_.remove_prefix(1);
     return c;
@@ -65,19 +65,22 @@ class ShellReader {
 
   void end_command() {
     if (!commands_.back().words.empty()) commands_.emplace_back();
-    if (take() != '\n' || !here_end_) return;
-    while (!rest_.empty() && without_blanks_around(take_line(rest_)) != *here_end_) continue;
-    here_end_.reset();
+    if (take_char() != '\n' || !heredoc_delimiter_) return;
+    while (!rest_.empty() && without_blanks_around(take_line(rest_)) != *heredoc_delimiter_)
+      continue;
+    heredoc_delimiter_.reset();
   }
 
   bool skip_redirection() {
     const std::size_t digits = starts_with_any("012") ? 1 : 0;
-    const auto sign = rest_.substr(digits, 3);
-    if (sign.find_first_of("<>") != 0 || sign.starts_with("<(")) return false;
+    const auto redirect_operator = rest_.substr(digits, 3);
+    if (redirect_operator.find_first_of("<>") != 0 || redirect_operator.starts_with("<("))
+      return false;
     rest_.remove_prefix(digits);
-    while (starts_with_any("<>&- \t")) take();
+    while (starts_with_any("<>&- \t")) take_char();
     auto target = read_word();
-    if (sign.starts_with("<<") && sign != "<<<") here_end_ = std::move(target);
+    if (redirect_operator.starts_with("<<") && redirect_operator != "<<<")
+      heredoc_delimiter_ = std::move(target);
     return true;
   }
 
@@ -88,18 +91,18 @@ class ShellReader {
   }
 
   bool copy_group(std::string& word) {
-    const auto* const group =
-        std::ranges::find_if(groups, [this](auto& one) { return rest_.starts_with(one.start); });
+    const auto* const group = std::ranges::find_if(
+        groups, [this](auto& candidate) { return rest_.starts_with(candidate.start); });
     if (group == groups.end()) return false;
     skip(group->start);
-    word += group->written_start;
+    word += group->normalized_start;
     for (int open = group->start == "{{" ? 2 : 1; !rest_.empty();) {
-      const char c = take();
+      const char c = take_char();
       if (c == group->end && --open == 0) break;
       if (c != group->end && c == group->start.back()) ++open;
       word += c;
     }
-    word += group->written_start[1] == '(' ? ')' : '}';
+    word += group->normalized_start[1] == '(' ? ')' : '}';
     return true;
   }
 
@@ -108,9 +111,9 @@ class ShellReader {
   void read_double_quoted(std::string& word) {
     while (!rest_.empty() && !skip("\"")) {
       if (skip("\\\n") || copy_group(word)) continue;
-      const char c = take();
+      const char c = take_char();
       if (c == '\\' && starts_with_any("\"\\$`"))
-        add_literal(take(), word);
+        add_literal(take_char(), word);
       else
         word += c;
     }
@@ -121,13 +124,13 @@ class ShellReader {
     while (!rest_.empty()) {
       if (skip("\\\n") || skip("\\\r\n") || copy_group(word)) continue;
       if (starts_with_any(" \t\r\n;&|()<>")) break;
-      const char c = take();
+      const char c = take_char();
       if (c == '"')
         read_double_quoted(word);
       else if (c == '\'')
         read_single_quoted(word);
       else if (c == '\\' && !rest_.empty())
-        add_literal(take(), word);
+        add_literal(take_char(), word);
       else
         word += c;
     }
@@ -135,14 +138,14 @@ class ShellReader {
   }
 
   void read_single_quoted(std::string& word) {
-    while (!rest_.empty() && !skip("'")) add_literal(take(), word);
+    while (!rest_.empty() && !skip("'")) add_literal(take_char(), word);
   }
 
   std::string_view text_;
   std::string_view rest_;
   LineIndex lines_;
   std::vector<ShellCommand> commands_{1};
-  std::optional<std::string> here_end_;  // of a here-document that starts in the next line
+  std::optional<std::string> heredoc_delimiter_;  // set if a here-document starts on the next line
 };
 
 }  // namespace

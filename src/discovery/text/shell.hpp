@@ -9,12 +9,14 @@
 namespace tempo_admission::discovery {
 
 struct ShellCommand {
-  // Without quotes. Variables and substitutions are as written, and a literal '$' is "$$".
+  // The words with their quotes removed. Variables and substitutions are not expanded, and a
+  // literal '$' is stored as "$$".
   std::vector<std::string> words;
   std::uint32_t line = 1;
 };
 
-// Comments, redirections and here-documents are left out. Total, and takes linear time.
+// Splits a script into commands in linear time, and never fails. Omits comments, redirections and
+// here-documents.
 [[nodiscard]] std::vector<ShellCommand> parse_shell_commands(std::string_view text);
 
 }  // namespace tempo_admission::discovery

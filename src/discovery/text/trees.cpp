@@ -31,9 +31,9 @@ std::string quote_for_yaml(std::string_view text) {
   return '"' + yaml::go_double_quoted(text) + '"';
 }
 
-std::string text_at_or(const Value& value, std::string_view path, std::string otherwise) {
+std::string text_at_or(const Value& value, std::string_view path, std::string fallback) {
   auto text = text_at(value, path);
-  return text.empty() ? std::move(otherwise) : std::move(text);
+  return text.empty() ? std::move(fallback) : std::move(text);
 }
 
 bool mentions(const Value& value, Words words) {

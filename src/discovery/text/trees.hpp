@@ -1,5 +1,5 @@
-// Looks into texts and YAML values, and patches values, for all readers of this library. Knows no
-// tool.
+// Helpers for searching strings and YAML values and for patching values, shared by the whole
+// library.
 #pragma once
 
 #include <charconv>
@@ -37,19 +37,20 @@ using yaml::Value;
 
 [[nodiscard]] inline std::optional<std::size_t> parse_index(std::string_view text) {
   std::size_t index = 0;
-  const auto [at, error] = std::from_chars(text.begin(), text.end(), index);
-  return error == std::errc() && at == text.end() ? std::optional(index) : std::nullopt;
+  const auto [end, error] = std::from_chars(text.begin(), text.end(), index);
+  return error == std::errc() && end == text.end() ? std::optional(index) : std::nullopt;
 }
 
-// Whether a list that is written with a blank between its words has this one.
+// Returns whether `word` is in `list`, whose words are separated by spaces.
 [[nodiscard]] bool is_listed(std::string_view word, std::string_view list);
-// JSON with the escapes of surrogates replaced, which the YAML reader refuses. nullopt without any.
+// Returns the JSON with its UTF-16 surrogate escapes replaced, because the YAML parser rejects
+// them. Returns nullopt if no replacement is needed.
 [[nodiscard]] std::optional<std::string> replace_surrogate_escapes(std::string_view json);
-// As a YAML string.
+// Returns `text` as a double-quoted YAML string.
 [[nodiscard]] std::string quote_for_yaml(std::string_view text);
 
 [[nodiscard]] std::string text_at_or(const Value& value, std::string_view path,
-                                     std::string otherwise);
+                                     std::string fallback);
 // Whether a key or a scalar in the value contains one of the words.
 [[nodiscard]] bool mentions(const Value& value, Words words);
 
@@ -58,9 +59,9 @@ void append(std::vector<Item>& to, const std::vector<Item>& more) {
   to.insert(to.end(), more.begin(), more.end());
 }
 
-// Applies one of kustomize's patches, so that each key and value still knows where it is written.
-// A list is a JSON patch, and a mapping a strategic merge patch. Returns nullopt if the patch does
-// not apply, or has an operation or a directive that is not understood.
+// Applies a kustomize patch, preserving the source location of every key and value. A list is a
+// JSON patch, and a mapping is a strategic merge patch. Returns nullopt if the patch does not
+// apply, or has an unsupported operation or directive.
 [[nodiscard]] std::optional<yaml::Value> apply_patch(yaml::Value object, const yaml::Value& patch);
 
 }  // namespace tempo_admission::discovery

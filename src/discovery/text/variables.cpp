@@ -17,7 +17,7 @@
 namespace tempo_admission::discovery {
 namespace {
 
-constexpr int max_nesting = 8;  // of defaults in defaults
+constexpr int max_nesting = 8;  // for defaults that contain defaults
 // A longer value counts as unknown, so that a few lines cannot multiply to gigabytes.
 constexpr std::size_t max_value_bytes = 4096;
 
@@ -26,18 +26,20 @@ std::size_t name_length(std::string_view text) {
   return static_cast<std::size_t>(std::ranges::find_if(text, is_other) - text.begin());
 }
 
-// The length up to the bracket that closes the one after the '$'; all of the text if none does.
+// Returns the length of "${...}" or "$(...)" at the start of `text`, including the matching closing
+// bracket. Returns the whole length if the bracket is never closed.
 std::size_t bracketed_length(std::string_view text, char closing) {
   const char opening = text[1];
   std::size_t open = 0;
-  for (std::size_t at = 1; at < text.size(); ++at) {
-    if (text[at] == opening) ++open;
-    if (text[at] == closing && --open == 0) return at + 1;
+  for (std::size_t offset = 1; offset < text.size(); ++offset) {
+    if (text[offset] == opening) ++open;
+    if (text[offset] == closing && --open == 0) return offset + 1;
   }
   return text.size();
 }
 
-// The length of the variable that starts at the '$'; 0 if this tool has none that starts so.
+// Returns the length of the variable at the start of `text`, which begins with '$'. Returns 0 if
+// the tool does not support that syntax.
 std::size_t variable_length(std::string_view text, const Variables& variables) {
   if (text.starts_with("${")) return variables.has_braces ? bracketed_length(text, '}') : 0;
   if (text.starts_with("$(")) return variables.has_parentheses ? bracketed_length(text, ')') : 0;
@@ -47,21 +49,23 @@ std::size_t variable_length(std::string_view text, const Variables& variables) {
 
 Expanded expand(std::string_view text, const Variables& variables, int depth);
 
-// The value of a variable that is not set. `rest` is "-b" of "${A:-b}".
-std::optional<std::string> default_of(std::string_view rest, const Variables& variables,
-                                      int depth) {
+// Returns the value of an unset variable, or nullopt if it is unknown. For "${A:-b}", `rest` is
+// "-b".
+std::optional<std::string> resolve_default(std::string_view rest, const Variables& variables,
+                                           int depth) {
   const bool has_default = rest.starts_with('-') || rest.starts_with('=');
   if (!has_default)
     return variables.unset == Variables::Unset::default_or_empty ? std::optional("") : std::nullopt;
   if (depth == max_nesting) return std::nullopt;
-  Expanded otherwise = expand(rest.substr(1), variables, depth + 1);
-  if (!otherwise.unknown.empty()) return std::nullopt;
-  return std::move(otherwise.text);
+  Expanded fallback = expand(rest.substr(1), variables, depth + 1);
+  if (!fallback.unknown.empty()) return std::nullopt;
+  return std::move(fallback.text);
 }
 
-// `name` and `rest` are "A" and ":-b" of "${A:-b}". Returns nullopt if the value is not known.
-std::optional<std::string> value_of(const std::string& name, std::string_view rest,
-                                    const Variables& variables, int depth) {
+// Returns the variable's value, or nullopt if it is unknown. For "${A:-b}", `name` is "A" and
+// `rest` is ":-b".
+std::optional<std::string> resolve_variable(const std::string& name, std::string_view rest,
+                                            const Variables& variables, int depth) {
   const auto defined = variables.defined.find(name);
   const bool is_set = defined != variables.defined.end();
   const bool is_known =
@@ -72,40 +76,41 @@ std::optional<std::string> value_of(const std::string& name, std::string_view re
   const bool is_understood = rest.empty() || is_one_of(rest.substr(0, 1), {"-", "=", "?"});
   if (!is_understood) return std::nullopt;
   const bool has_value = is_set && !(empty_is_unset && defined->second->empty());
-  return has_value ? defined->second : default_of(rest, variables, depth);
+  return has_value ? defined->second : resolve_default(rest, variables, depth);
 }
 
-std::optional<std::string> value_of(std::string_view written, const Variables& variables,
-                                    int depth) {
-  const bool is_bare = written[1] != '{' && written[1] != '(';
-  const std::string inner(is_bare ? written.substr(1) : written.substr(2, written.size() - 3));
+std::optional<std::string> resolve_variable(std::string_view raw_variable,
+                                            const Variables& variables, int depth) {
+  const bool is_bare = raw_variable[1] != '{' && raw_variable[1] != '(';
+  const std::string inner(is_bare ? raw_variable.substr(1)
+                                  : raw_variable.substr(2, raw_variable.size() - 3));
   // Terraform's names have dots and dashes.
   const auto length = variables.defined.contains(inner) ? inner.size() : name_length(inner);
   if (length == 0) return {};
-  auto value = value_of(inner.substr(0, length), inner.substr(length), variables, depth);
+  auto value = resolve_variable(inner.substr(0, length), inner.substr(length), variables, depth);
   return value && value->size() <= max_value_bytes ? value : std::nullopt;
 }
 
 Expanded expand(std::string_view text, const Variables& variables, int depth) {
   Expanded result;
-  for (const std::string_view mark : variables.marks)
-    if (has_any_word(text, {mark})) result.unknown.emplace_back(mark);
+  for (const std::string_view marker : variables.template_markers)
+    if (has_any_word(text, {marker})) result.unknown.emplace_back(marker);
   const bool has_dollars = variables.has_braces || variables.has_parentheses;
-  for (auto at = text.find('$'); has_dollars && at != text.npos; at = text.find('$')) {
-    result.text += text.substr(0, at);
-    text.remove_prefix(at);
-    const auto written = text.substr(0, variable_length(text, variables));
-    if (written.empty()) {
+  for (auto offset = text.find('$'); has_dollars && offset != text.npos; offset = text.find('$')) {
+    result.text += text.substr(0, offset);
+    text.remove_prefix(offset);
+    const auto raw_variable = text.substr(0, variable_length(text, variables));
+    if (raw_variable.empty()) {
       const bool is_escape =
           text.starts_with(variables.has_braces && !variables.has_bare_names ? "$${" : "$$");
       result.text += '$';
       text.remove_prefix(is_escape ? 2 : 1);
       continue;
     }
-    const auto value = value_of(written, variables, depth);
-    if (!value) result.unknown.emplace_back(written);
-    result.text += value ? *value : written;
-    text.remove_prefix(written.size());
+    const auto value = resolve_variable(raw_variable, variables, depth);
+    if (!value) result.unknown.emplace_back(raw_variable);
+    result.text += value ? *value : raw_variable;
+    text.remove_prefix(raw_variable.size());
   }
   result.text += text;
   return result;

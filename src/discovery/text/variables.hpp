@@ -1,4 +1,4 @@
-// Fills in the variables of a tool. Knows nothing of where their values come from.
+// Expands variables in the syntax of a deployment tool. The caller supplies their values.
 #pragma once
 
 #include <string>
@@ -11,13 +11,15 @@ namespace tempo_admission::discovery {
 
 struct Expanded {
   std::string text;
-  std::vector<std::string> unknown = {};  // as they are written, and still are in `text`
+  std::vector<std::string> unknown = {};  // variables left unexpanded, as spelled in `text`
 };
 
-// Takes linear time in the result, and does not expand the values of variables again.
+// Expands the variables in `text`, in time linear in the result's size. The substituted values are
+// not expanded again.
 [[nodiscard]] Expanded expand(std::string_view text, const Variables& variables);
 
-// The gap that a variable of Expanded::unknown leaves. It names the variable, but not its default.
+// Returns the gap for a variable from Expanded::unknown. The reason includes the variable's name,
+// but not its default value.
 [[nodiscard]] Gap variable_gap(Place place, const std::string& variable);
 
 }  // namespace tempo_admission::discovery

@@ -1,5 +1,4 @@
-// Reads the objects that declare tokens, guard Tempo's pods or lead to them. Knows nothing of other
-// objects.
+// Reads the objects that declare tokens, protect Tempo's pods or expose them, one object at a time.
 #include <algorithm>
 #include <set>
 #include <span>
@@ -31,27 +30,29 @@ std::string annotation_at(const Value& object, std::string_view key) {
 
 kube::LabelSelector pod_selector_of(const Value& policy) {
   auto selector = selector_for_labels(members_at(policy, "spec.podSelector.matchLabels"));
-  for (const Value& written : items_at(policy, "spec.podSelector.matchExpressions")) {
+  for (const Value& expression : items_at(policy, "spec.podSelector.matchExpressions")) {
     auto& added = selector.requirements.emplace_back();
-    added.key = text_at(written, "key");
-    added.op = kube::parse_selector_operator(text_at(written, "operator"))
+    added.key = text_at(expression, "key");
+    added.op = kube::parse_selector_operator(text_at(expression, "operator"))
                    .value_or(kube::SelectorOperator::in);
-    for (const Value& value : items_at(written, "values"))
+    for (const Value& value : items_at(expression, "values"))
       added.values.push_back(text_at(value, ""));
   }
   return selector;
 }
 
-// A gateway is for the pods of its own release, if it names one.
-kube::LabelSelector pods_of_release(const Value& object) {
+// Returns a selector for the pods of the object's Helm release. Without an instance label, the
+// selector matches all pods.
+kube::LabelSelector release_pod_selector(const Value& object) {
   const std::string key = "app.kubernetes.io/instance";
   const std::string release = label_at(object, key);
   if (release.empty()) return {};
   return {{{key, kube::SelectorOperator::in, {release}}}};
 }
 
-// Tempo serves its API on the port of its metrics, so only that for gossip is harmless.
-bool admits_everybody(const Value& rule) {
+// Returns whether an ingress rule opens Tempo to everyone. Only the gossip port is harmless,
+// because Tempo serves its API on the metrics port.
+bool is_allow_all_rule(const Value& rule) {
   const auto peers = items_at(rule, "from");
   const auto ports = items_at(rule, "ports");
   const auto is_gossip = [](const Value& port) {
@@ -61,16 +62,17 @@ bool admits_everybody(const Value& rule) {
          (ports.empty() || !std::ranges::all_of(ports, is_gossip));
 }
 
-void add_network_policy(const Value& object, AccessObject one, std::vector<AccessObject>& all) {
+void add_network_policy(const Value& object, AccessObject policy,
+                        std::vector<AccessObject>& access_objects) {
   const auto types = items_at(object, "spec.policyTypes");
   if (types.size() == 1 && text_at(types.front(), "") == "Egress") return;
-  const bool is_open = std::ranges::any_of(items_at(object, "spec.ingress"), admits_everybody);
-  one.kind = is_open ? AccessKind::open_policy : AccessKind::network_policy;
-  one.pods = pod_selector_of(object);
-  all.push_back(std::move(one));
+  const bool is_open = std::ranges::any_of(items_at(object, "spec.ingress"), is_allow_all_rule);
+  policy.kind = is_open ? AccessKind::open_policy : AccessKind::network_policy;
+  policy.pods = pod_selector_of(object);
+  access_objects.push_back(std::move(policy));
 }
 
-std::set<std::string> services_behind(const Value& route) {
+std::set<std::string> backend_service_names(const Value& route) {
   std::set<std::string> names{text_at(route, "spec.defaultBackend.service.name")};
   for (const Value& rule : items_at(route, "spec.rules")) {
     for (const Value& path : items_at(rule, "http.paths"))
@@ -82,19 +84,19 @@ std::set<std::string> services_behind(const Value& route) {
 }
 
 void add_access_config_map(const Value& object, const Place& place,
-                           std::vector<AccessObject>& all) {
+                           std::vector<AccessObject>& access_objects) {
   const bool is_declaration =
       label_at(object, "tempo-admission.io/tenants") == "true" &&
       annotation_at(object, tempo::backend_annotation) == tempo::gateway_backend;
-  if (is_declaration) all.push_back({AccessKind::declaration, place});
+  if (is_declaration) access_objects.push_back({AccessKind::declaration, place});
   if (label_at(object, "app.kubernetes.io/component") == "tenant-limits")
-    all.push_back({AccessKind::limits, place, text_at(object, "metadata.name")});
+    access_objects.push_back({AccessKind::limits, place, text_at(object, "metadata.name")});
   const auto files = members_at(object, "data");
   if (std::ranges::count(files, "nginx.conf", &Member::key) == 0) return;
   std::string config;
   for (const Member& file : files) config += text_at(file.value, "") + '\n';
   if (helm::is_token_gateway(config, helm::Passwords::unknown))
-    all.push_back({classify_gateway(config), place, {}, pods_of_release(object)});
+    access_objects.push_back({classify_gateway(config), place, {}, release_pod_selector(object)});
 }
 
 bool mounts_passwords(const Value& workload) {
@@ -125,25 +127,28 @@ bool is_allow_all_peer(const Value& peer) {
          selects_all("podSelector");
 }
 
-AccessObject::Kind classify_gateway(std::string_view ours) {
-  return helm::check_gateway(ours).empty() ? AccessKind::gateway_rules : AccessKind::gateway;
+AccessObject::Kind classify_gateway(std::string_view nginx_config) {
+  return helm::check_gateway(nginx_config).empty() ? AccessKind::gateway_rules
+                                                   : AccessKind::gateway;
 }
 
-void add_access_object(const Value& object, const Place& place, std::vector<AccessObject>& all) {
+void add_access_object(const Value& object, const Place& place,
+                       std::vector<AccessObject>& access_objects) {
   const std::string kind = text_at(object, "kind");
   const std::string name = kind + ' ' + in_quotes(text_at(object, "metadata.name"));
   const auto selector = members_at(object, "spec.selector");
   if (kind == "ConfigMap")
-    add_access_config_map(object, place, all);
+    add_access_config_map(object, place, access_objects);
   else if (kind == "NetworkPolicy")
-    add_network_policy(object, {.place = place, .name = name}, all);
+    add_network_policy(object, {.place = place, .name = name}, access_objects);
   else if (is_listed(kind, "Ingress HTTPRoute GRPCRoute"))
-    all.push_back({AccessKind::ingress, place, name, {}, services_behind(object)});
+    access_objects.push_back({AccessKind::ingress, place, name, {}, backend_service_names(object)});
   else if (kind == "Service" && !selector.empty() &&
            is_listed(text_at(object, "spec.type"), "LoadBalancer NodePort"))
-    all.push_back({AccessKind::external_service, place, name, selector_for_labels(selector)});
+    access_objects.push_back(
+        {AccessKind::external_service, place, name, selector_for_labels(selector)});
   else if (mounts_passwords(object))
-    all.push_back({AccessKind::gateway, place, name, pods_of_release(object)});
+    access_objects.push_back({AccessKind::gateway, place, name, release_pod_selector(object)});
 }
 
 }  // namespace tempo_admission::discovery

@@ -19,13 +19,14 @@ namespace {
 
 constexpr std::size_t max_set_elements = 200;
 
-bool is_single_value(const Member& member) {
+bool is_simple_scalar(const Member& member) {
   return member.value.kind == NodeKind::scalar &&
          !has_any_word(text_at(member.value, ""), {"\n", "{"});
 }
 
-// Replaces {{name}} and {{ .name }}. Any other action stays, and so stays unknown.
-std::string with_element(std::string_view text, const Value& element) {
+// Replaces {{name}} and {{ .name }} with the element's fields. Other template actions are left in
+// place, so their values remain unknown.
+std::string substitute_element_fields(std::string_view text, const Value& element) {
   std::string filled;
   for (auto open = text.find("{{"); open != text.npos; open = text.find("{{")) {
     const auto close = text.find("}}", open);
@@ -42,7 +43,7 @@ std::string with_element(std::string_view text, const Value& element) {
 void fill_template(Value& value, const Value& element) {
   if (auto* text = std::get_if<std::string>(&value.scalar);
       text != nullptr && has_template(*text)) {
-    *text = with_element(*text, element);
+    *text = substitute_element_fields(*text, element);
     value.source = {};
   }
   for (Value& item : value.items) fill_template(item, element);
@@ -55,7 +56,7 @@ std::vector<const Value*> literal_elements(const Value& set) {
   for (const Value& generator : items_at(set, "spec.generators")) {
     if (generator.members.size() != 1 || members_at(generator, "list").size() != 1) return {};
     for (const Value& element : items_at(generator, "list.elements")) {
-      if (!std::ranges::all_of(element.members, is_single_value) ||
+      if (!std::ranges::all_of(element.members, is_simple_scalar) ||
           elements.size() == max_set_elements)
         return {};
       elements.push_back(&element);
@@ -68,19 +69,19 @@ std::vector<const Value*> literal_elements(const Value& set) {
 
 std::vector<Object> expand_application_set(const Object& set, Documents& documents) {
   if (set.kind != "ApplicationSet" || !has_any_path(*set.tree, {"spec.template.spec"})) return {};
-  Value bare = *set.tree;
-  std::erase_if(find_member(bare, "spec")->members,
-                [](const Member& one) { return one.key == "generators"; });
+  Value without_generators = *set.tree;
+  std::erase_if(find_member(without_generators, "spec")->members,
+                [](const Member& member) { return member.key == "generators"; });
   std::vector<Object> applications;
   for (const Value* element : literal_elements(*set.tree)) {
-    Value filled = bare;
+    Value filled = without_generators;
     fill_template(filled, *element);
-    Object& one = applications.emplace_back(set);
-    one.tree = &documents.keep(std::move(filled));
-    one.name = text_at_or(*one.tree, "spec.template.metadata.name", set.name);
+    Object& application = applications.emplace_back(set);
+    application.tree = &documents.keep_alive(std::move(filled));
+    application.name = text_at_or(*application.tree, "spec.template.metadata.name", set.name);
     if (const auto place = documents.place(*element); place.file == set.origin.place.file)
-      one.origin.place.line = place.line;
-    one.is_application_set_element = true;
+      application.origin.place.line = place.line;
+    application.is_application_set_element = true;
   }
   return applications;
 }

@@ -1,4 +1,4 @@
-// The Applications that an ApplicationSet makes of a literal list. Source: Argo CD's List
+// Expands an ApplicationSet with a literal list into its Applications. Source: Argo CD's List
 // Generator.
 #pragma once
 
@@ -9,9 +9,9 @@
 
 namespace tempo_admission::discovery {
 
-// One copy of the set for each element, with its template filled in and placed at the element. None
-// unless the object is a set with only lists of single values. Addresses lead to the template as
-// written.
+// Returns one copy of the set for each list element, with the template filled in and the location
+// set to that element. Returns an empty list unless `set` is an ApplicationSet whose generators are
+// all lists with scalar fields. Addresses in the copies still point to the original template.
 [[nodiscard]] std::vector<Object> expand_application_set(const Object& set, Documents& documents);
 
 }  // namespace tempo_admission::discovery

@@ -1,5 +1,5 @@
-// Finds Grafana's data sources, collectors' exporters, the rings of Loki and Mimir, and Prometheus,
-// wherever a file has them. Knows nothing of other files.
+// Finds network addresses anywhere in one file: Grafana data sources, collector exporters, the
+// memberlist rings of Loki and Mimir, and Prometheus servers.
 #pragma once
 
 #include <string>
@@ -13,15 +13,18 @@ namespace tempo_admission::discovery {
 [[nodiscard]] std::vector<AddressReference> find_addresses(const std::string& file,
                                                            Documents& documents);
 
-// `namespace_name` is that of whoever uses the address.
+// Parses a URL or host into a reference. `namespace_name` is the client's namespace, which applies
+// unless the host specifies one.
 [[nodiscard]] AddressReference parse_address(AddressUse use, const yaml::Value& address,
                                              std::string namespace_name,
                                              const Documents& documents);
 
-// Where the object is, or where it deploys to; empty if it does not say.
+// Returns the namespace that the object deploys to, or else its own namespace. Returns an empty
+// string if it specifies neither.
 [[nodiscard]] std::string target_namespace(const yaml::Value& object);
 
-// The members that a configuration joins without a cluster label; null if there are none.
+// Returns the first of a configuration's `memberlist.join_members`. Returns null if there are none,
+// or if the ring has a cluster label.
 [[nodiscard]] const yaml::Value* find_unlabelled_ring(const yaml::Value& config);
 
 }  // namespace tempo_admission::discovery

@@ -1,5 +1,5 @@
-// What is declared outside of manifests: Terraform's helm_release, `helm` in scripts and makefiles,
-// and the services of Compose. Runs nothing.
+// Finds declarations outside Kubernetes manifests: Terraform's helm_release, `helm` commands in
+// scripts and makefiles, and Compose services. Nothing is executed.
 #pragma once
 
 #include <span>
@@ -14,13 +14,14 @@ namespace tempo_admission::discovery {
 [[nodiscard]] std::vector<ReleaseReference> find_releases_in_script(const std::string& file,
                                                                     std::string_view text);
 
-// Variables and local values come from the other files of the module.
+// Returns the helm_release resources in `files`. Variables and local values are resolved from all
+// files of the same module.
 [[nodiscard]] std::vector<ReleaseReference> find_releases_in_terraform(
     std::span<const std::string> files, Repository& repository);
 
-// The services that may run Tempo, as `docker compose config` prints them without an environment.
-// `files` are those with `services`. An override file, or a service that only others extend, gives
-// no container of its own.
+// Returns the Compose services that may run Tempo, as `docker compose config` would print them with
+// an empty environment. `files` are the Compose files. An override file, or a base service that
+// others extend, does not yield a separate container.
 [[nodiscard]] std::vector<Container> find_compose_containers(std::span<const std::string> files,
                                                              Repository& repository);
 

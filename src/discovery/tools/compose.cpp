@@ -1,5 +1,5 @@
-// Source: the Compose specification on interpolation, merging and `extends`. tests/e2e compares the
-// results with Compose.
+// Reads Compose services. Source: the Compose specification on interpolation, merging and
+// `extends`. tests/e2e compares the results with the real Compose.
 #include <algorithm>
 #include <cstdint>
 #include <map>
@@ -34,7 +34,7 @@
 namespace tempo_admission::discovery {
 namespace {
 
-constexpr std::string_view keys_of_service =
+constexpr std::string_view known_service_keys =
     "image build command entrypoint volumes configs ports working_dir extends annotations attach "
     "cap_add cap_drop cgroup container_name cpus cpu_shares cpuset depends_on deploy develop dns "
     "dns_search domainname env_file environment expose external_links extra_hosts group_add "
@@ -44,7 +44,8 @@ constexpr std::string_view keys_of_service =
     "stdin_open stop_grace_period stop_signal sysctls tmpfs tty ulimits user userns_mode";
 constexpr int max_extends = 16;
 
-// Defines the variables of the lines "NAME=VALUE", and returns their fingerprints.
+// Adds the "NAME=VALUE" lines of an env file to `variables`, and returns a fingerprint of each
+// value.
 helm::Environment read_env_file(std::string_view text, Variables& variables) {
   helm::Environment environment;
   while (!text.empty()) {
@@ -65,8 +66,9 @@ helm::Environment read_env_file(std::string_view text, Variables& variables) {
   return environment;
 }
 
-// `text` is that of the project's .env file.
-Variables variables_of_project(std::string_view text) {
+// Returns the variables that Compose interpolates. `text` is the contents of the project's .env
+// file.
+Variables read_project_variables(std::string_view text) {
   Variables variables{
       .has_braces = true, .has_bare_names = true, .unset = Variables::Unset::default_or_unknown};
   variables.defined["PWD"] = ".";
@@ -74,21 +76,22 @@ Variables variables_of_project(std::string_view text) {
   return variables;
 }
 
-// Compose splits a string as a shell would, but runs none.
-std::vector<std::string> words_in(const std::string& text) {
+// Splits a command string into words with shell quoting rules. Compose does this without running a
+// shell.
+std::vector<std::string> split_command_words(const std::string& text) {
   std::vector<std::string> words;
   for (const ShellCommand& command : parse_shell_commands(text)) append(words, command.words);
   return words;
 }
 
-// A service, after the definitions that were merged so far.
+// A Compose service, as merged from the definitions read so far.
 struct ComposeService {
   std::string image = {};
-  std::string dockerfile = {};  // as a path, which need not lead to a file
+  std::string dockerfile = {};  // a path; the file may not exist
   std::string context = {};
   std::string directory = {};
   std::string user = {};
-  std::vector<std::string> health_check = {};  // empty: none
+  std::vector<std::string> health_check = {};  // empty if there is no health check
   Place health_check_place = {};
   std::optional<std::vector<std::string>> entrypoint = {};
   std::optional<std::vector<std::string>> command = {};
@@ -98,11 +101,13 @@ struct ComposeService {
   std::vector<ExposedPort> ports = {};
   std::vector<Gap> gaps = {};
   helm::Environment environment = {};
-  helm::Environment of_env_files = {};  // `environment` wins over these
+  helm::Environment env_file_variables = {};  // `environment` overrides these
 
-  void mount(const std::string& path, const std::string& from, const std::string& source) {
-    const bool is_here = !source.empty() && source.find_first_of("/~$") != 0;
-    mounts[normalize_path(path)] = {path, is_here ? "" : "Volume/", is_here ? from + source : ""};
+  void mount(const std::string& path, const std::string& base_directory,
+             const std::string& source) {
+    const bool is_in_repository = !source.empty() && source.find_first_of("/~$") != 0;
+    mounts[normalize_path(path)] = {path, is_in_repository ? "" : "Volume/",
+                                    is_in_repository ? base_directory + source : ""};
   }
 
   void set_access(const std::string& path, bool is_read_only) {
@@ -112,8 +117,8 @@ struct ComposeService {
   }
 };
 
-void add_instruction(const std::string& verb, const std::vector<std::string>& words,
-                     Variables& arguments, ComposeService& stage) {
+void apply_dockerfile_instruction(const std::string& verb, const std::vector<std::string>& words,
+                                  Variables& arguments, ComposeService& stage) {
   const auto equals = words[0].find('=');
   if (verb == "arg" && equals != std::string::npos)
     arguments.defined[words[0].substr(0, equals)] = words[0].substr(equals + 1);
@@ -126,8 +131,9 @@ void add_instruction(const std::string& verb, const std::vector<std::string>& wo
               stage.context, source);
 }
 
-// "FROM", "COPY", "CMD" and "ENTRYPOINT" of the last stage, where the service says nothing else.
-void add_dockerfile(std::string_view text, ComposeService& service) {
+// Applies FROM, COPY, CMD and ENTRYPOINT from the Dockerfile's last stage. The service's own
+// command, entrypoint and mounts take precedence.
+void apply_dockerfile(std::string_view text, ComposeService& service) {
   Variables arguments{
       .has_braces = true, .has_bare_names = true, .unset = Variables::Unset::default_or_unknown};
   ComposeService stage{.context = service.context};
@@ -138,7 +144,7 @@ void add_dockerfile(std::string_view text, ComposeService& service) {
     for (std::string& word : words)
       word = expand(without_blanks_around(word, "[],"), arguments).text;
     std::erase(words, "");
-    if (!words.empty()) add_instruction(verb, words, arguments, stage);
+    if (!words.empty()) apply_dockerfile_instruction(verb, words, arguments, stage);
   }
   service.image = stage.image;
   if (!service.command && !service.entrypoint) service.command = stage.command;
@@ -146,32 +152,35 @@ void add_dockerfile(std::string_view text, ComposeService& service) {
   service.mounts.merge(stage.mounts);
 }
 
-class Project {
+class ComposeProject {
  public:
   // A later file overrides the earlier ones.
-  Project(std::vector<std::string> files, Repository& repository, std::set<std::string>& extended)
+  ComposeProject(std::vector<std::string> files, Repository& repository,
+                 std::set<std::string>& extended)
       : files_(std::move(files)),
         directory_(directory_of(files_.front())),
         repository_(repository),
         documents_(repository.documents),
         extended_(extended),
-        variables_(variables_of_project(
+        variables_(read_project_variables(
             documents_.text(repository.find_first_file(directory_, {".env"})).value_or(""))) {}
 
-  // `declared` is one of its services in one of its files.
-  std::optional<Container> container(const Member& declared) {
+  // Merges all definitions of the service `declared`, which is from one of the project's files.
+  // Returns nullopt if the service cannot be running Tempo.
+  std::optional<Container> build_container(const Member& declared) {
     ComposeService service;
-    for (const std::string& file : files_) merge(file, declared.key, directory_, service, 0);
-    const auto dockerfile = repository_.names.from(service.context + service.dockerfile, "");
+    for (const std::string& file : files_)
+      merge_definition(file, declared.key, directory_, service, 0);
+    const auto dockerfile = repository_.names.resolve(service.context + service.dockerfile, "");
     if (!service.dockerfile.empty())
-      add_dockerfile(documents_.text(dockerfile).value_or(""), service);
+      apply_dockerfile(documents_.text(dockerfile).value_or(""), service);
     const Place place = documents_.place(declared);
-    read_.insert(dockerfile);
+    defining_files_.insert(dockerfile);
     Container container{.tool = Tool::compose,
                         .origin = {.place = place,
                                    .gaps = std::move(service.gaps),
                                    .build = std::make_shared<BuildRecipe>(
-                                       BuildRecipe{Renderer::compose, files_, read_})},
+                                       BuildRecipe{Renderer::compose, files_, defining_files_})},
                         .name = declared.key,
                         .reader = {place}};
     auto words = service.entrypoint.value_or(std::vector<std::string>());
@@ -191,8 +200,9 @@ class Project {
       container.reader.probe_places.emplace("healthcheck", service.health_check_place);
     }
     process.environment = std::move(service.environment);
-    process.environment.merge(service.of_env_files);
-    for (const auto& [path, one] : service.file_systems) process.file_systems.push_back(one);
+    process.environment.merge(service.env_file_variables);
+    for (const auto& [path, file_system] : service.file_systems)
+      process.file_systems.push_back(file_system);
     process.mount_paths = std::move(service.secret_paths);
     for (auto& [path, mount] : service.mounts) {
       process.mount_paths->push_back(mount.path);
@@ -202,71 +212,76 @@ class Project {
   }
 
  private:
-  [[nodiscard]] std::string text_of(const Value& value, std::string_view path) const {
+  [[nodiscard]] std::string expanded_text_at(const Value& value, std::string_view path) const {
     return expand(text_at(value, path), variables_).text;
   }
 
-  // Paths in the definition are from the directory `from`.
-  void merge(const std::string& file, const std::string& name, const std::string& from,
-             ComposeService& service, int depth) {
-    const Value* all = documents_.find({file, {}, {{"services"}}});
+  // Merges the definition of service `name` in `file` into `service`. Its paths are relative to
+  // `base_directory`.
+  void merge_definition(const std::string& file, const std::string& name,
+                        const std::string& base_directory, ComposeService& service, int depth) {
+    const Value* services = documents_.find({file, {}, {{"services"}}});
     if (!documents_.parsed(file))
       service.gaps.push_back({{file}, "is not valid YAML", GapKind::patch});
-    const Value* written = all == nullptr ? nullptr : find_member(*all, name);
-    if (written == nullptr) return;
-    read_.insert(file);
-    if (const Value* base = find_member(*written, "extends"))
-      extend(*base, file, from, service, depth);
-    add_gaps_for_unknown_keys(*written, keys_of_service, documents_, service.gaps);
-    for (const Member& member : written->members) {
+    const Value* definition = services == nullptr ? nullptr : find_member(*services, name);
+    if (definition == nullptr) return;
+    defining_files_.insert(file);
+    if (const Value* base = find_member(*definition, "extends"))
+      merge_base_service(*base, file, base_directory, service, depth);
+    add_gaps_for_unknown_keys(*definition, known_service_keys, documents_, service.gaps);
+    for (const Member& member : definition->members) {
       if (is_one_of(member.value.source.tag(), {"!reset", "!override"}))
         service.gaps.push_back(unfollowed_key_gap(documents_.place(member),
                                                   member.value.source.tag(), GapKind::patch));
-      merge_key(member, from, service);
+      merge_key(member, base_directory, service);
       merge_file_systems(member, service);
       if (member.key == "environment") merge_environment(member.value, service);
-      if (member.key == "env_file") merge_env_files(member.value, from, service);
+      if (member.key == "env_file") merge_env_files(member.value, base_directory, service);
     }
-    for (const Value& config : items_at(*written, "configs")) add_config(config, service);
-    for (const Value& secret : items_at(*written, "secrets")) {
-      const auto target = text_of(secret, "target");
+    for (const Value& config : items_at(*definition, "configs")) add_config(config, service);
+    for (const Value& secret : items_at(*definition, "secrets")) {
+      const auto target = expanded_text_at(secret, "target");
       service.secret_paths.push_back(target.starts_with('/') ? target : "/run/secrets");
     }
   }
 
-  void extend(const Value& base, const std::string& file, const std::string& from,
-              ComposeService& service, int depth) {
-    const auto name = text_of(base, "service") + text_of(base, "");
-    const auto path = text_of(base, "file");
-    const auto other = path.empty() ? file : repository_.names.from(from, path);
+  void merge_base_service(const Value& base, const std::string& file,
+                          const std::string& base_directory, ComposeService& service, int depth) {
+    const auto name = expanded_text_at(base, "service") + expanded_text_at(base, "");
+    const auto path = expanded_text_at(base, "file");
+    const auto other = path.empty() ? file : repository_.names.resolve(base_directory, path);
     if (other.empty() || depth == max_extends)
       return service.gaps.push_back(unfollowed_key_gap(documents_.place(base), "extends"));
     if (other != file) extended_.insert(other + ':' + name);
-    merge(other, name, other == file ? from : std::string(directory_of(other)), service, depth + 1);
+    merge_definition(other, name, other == file ? base_directory : std::string(directory_of(other)),
+                     service, depth + 1);
   }
 
-  // A command is one string, or a list of its words.
-  [[nodiscard]] std::vector<std::string> words_of(const Value& command) const {
-    auto words = words_in(text_of(command, ""));
-    for (const Value& item : command.items) words.push_back(text_of(item, ""));
+  // Returns the words of a command, which is either a single string or a list.
+  [[nodiscard]] std::vector<std::string> command_words(const Value& command) const {
+    auto words = split_command_words(expanded_text_at(command, ""));
+    for (const Value& item : command.items) words.push_back(expanded_text_at(item, ""));
     return words;
   }
 
-  // `build` is the path of the context, or a mapping that has it.
-  void merge_build(const Value& build, const std::string& from, ComposeService& service) const {
-    service.context = from + "./" + text_of(build, "context") + text_of(build, "") + '/';
+  // `build` is either the context's path, or a mapping with a `context` key.
+  void merge_build(const Value& build, const std::string& base_directory,
+                   ComposeService& service) const {
+    service.context = base_directory + "./" + expanded_text_at(build, "context") +
+                      expanded_text_at(build, "") + '/';
     service.dockerfile = text_at_or(build, "dockerfile", "Dockerfile");
     add_gaps_for_unknown_keys(build, "context dockerfile", documents_, service.gaps);
   }
 
-  // `test` is a script, or a list that starts with CMD, CMD-SHELL or NONE. Docker gives a script to
-  // /bin/sh.
+  // Merges a `healthcheck`. Its `test` is either a script, which Docker runs with /bin/sh, or a
+  // list that starts with CMD, CMD-SHELL or NONE.
   void merge_health_check(const Member& member, ComposeService& service) const {
     const Value& check = member.value;
     std::vector<std::string> words;
-    if (auto script = text_of(check, "test"); !script.empty()) words = {"CMD-SHELL", script};
-    for (const Value& item : items_at(check, "test")) words.push_back(text_of(item, ""));
-    if (text_of(check, "disable") == "true") words = {"NONE"};
+    if (auto script = expanded_text_at(check, "test"); !script.empty())
+      words = {"CMD-SHELL", script};
+    for (const Value& item : items_at(check, "test")) words.push_back(expanded_text_at(item, ""));
+    if (expanded_text_at(check, "disable") == "true") words = {"NONE"};
     if (words.empty()) return;
     service.health_check.clear();
     service.health_check_place = documents_.place(member);
@@ -275,84 +290,91 @@ class Project {
       service.health_check.insert(service.health_check.end(), words.begin() + 1, words.end());
   }
 
-  void merge_key(const Member& member, const std::string& from, ComposeService& service) const {
+  void merge_key(const Member& member, const std::string& base_directory,
+                 ComposeService& service) const {
     const std::string& key = member.key;
     const Value& value = member.value;
-    if (key == "image") service.image = text_of(value, "");
-    if (key == "working_dir") service.directory = text_of(value, "");
-    if (key == "user") service.user = text_of(value, "");
+    if (key == "image") service.image = expanded_text_at(value, "");
+    if (key == "working_dir") service.directory = expanded_text_at(value, "");
+    if (key == "user") service.user = expanded_text_at(value, "");
     if (key == "healthcheck") merge_health_check(member, service);
-    if (key == "command") service.command = words_of(value);
-    if (key == "entrypoint") service.entrypoint = words_of(value);
-    if (key == "build") merge_build(value, from, service);
+    if (key == "command") service.command = command_words(value);
+    if (key == "entrypoint") service.entrypoint = command_words(value);
+    if (key == "build") merge_build(value, base_directory, service);
     if (key == "volumes")
-      for (const Value& volume : value.items) add_volume(volume, from, service);
+      for (const Value& volume : value.items) add_volume(volume, base_directory, service);
     if (key == "ports")
       for (const Value& port : value.items) add_port(port, service);
   }
 
-  // `environment` is a mapping, or a list of "NAME=VALUE". A name without a value gets that of the
-  // project's variable.
-  void merge_environment(const Value& written, ComposeService& service) const {
-    const auto passed_on = [this](const std::string& name) {
+  // `environment` is a mapping, or a list of "NAME=VALUE". A name without a value takes its value
+  // from the project's variables.
+  void merge_environment(const Value& environment, ComposeService& service) const {
+    const auto project_value = [this](const std::string& name) {
       return expand("${" + name + '}', variables_).text;
     };
-    for (const Member& one : written.members)
-      service.environment[one.key] =
-          helm::fingerprint_of(is_null(one.value) ? passed_on(one.key) : text_of(one.value, ""));
-    for (const Value& item : written.items) {
-      const auto text = text_of(item, "");
+    for (const Member& variable : environment.members)
+      service.environment[variable.key] =
+          helm::fingerprint_of(is_null(variable.value) ? project_value(variable.key)
+                                                       : expanded_text_at(variable.value, ""));
+    for (const Value& item : environment.items) {
+      const auto text = expanded_text_at(item, "");
       const auto name = text.substr(0, text.find('='));
       service.environment[name] =
-          helm::fingerprint_of(name == text ? passed_on(name) : text.substr(name.size() + 1));
+          helm::fingerprint_of(name == text ? project_value(name) : text.substr(name.size() + 1));
     }
   }
 
-  // `env_file` is a path, or a list of paths and of mappings that have one. A later file wins.
-  void merge_env_files(const Value& written, const std::string& from,
+  // `env_file` is a path, or a list whose items are paths or mappings with a `path` key. Later
+  // files override earlier ones.
+  void merge_env_files(const Value& env_file, const std::string& base_directory,
                        ComposeService& service) const {
-    const bool is_one = written.kind == NodeKind::scalar;
+    const bool is_single_path = env_file.kind == NodeKind::scalar;
     Variables variables = variables_;
-    for (const Value& item : is_one ? std::span(&written, 1) : std::span(written.items)) {
-      const auto path = text_of(item, "path") + text_of(item, "");
-      const auto text = documents_.text(repository_.names.from(from, path));
-      if (!text) service.of_env_files[helm::any_variable] += normalize_path(path) + '\n';
+    for (const Value& item : is_single_path ? std::span(&env_file, 1) : std::span(env_file.items)) {
+      const auto path = expanded_text_at(item, "path") + expanded_text_at(item, "");
+      const auto text = documents_.text(repository_.names.resolve(base_directory, path));
+      if (!text) service.env_file_variables[helm::any_variable] += normalize_path(path) + '\n';
       for (auto& [name, value] : read_env_file(text.value_or(""), variables))
-        service.of_env_files[name] = std::move(value);
+        service.env_file_variables[name] = std::move(value);
     }
   }
 
   // `tmpfs` is "PATH:OPTIONS", or a list of them.
   void merge_file_systems(const Member& member, ComposeService& service) const {
-    const auto text = text_of(member.value, "");
+    const auto text = expanded_text_at(member.value, "");
     if (member.key == "read_only") service.set_access("/", text == "true");
     if (member.key != "tmpfs") return;
-    for (const Value& one : text.empty() ? member.value.items : std::span(&member.value, 1)) {
-      const auto mount = text_of(one, "");
+    for (const Value& item : text.empty() ? member.value.items : std::span(&member.value, 1)) {
+      const auto mount = expanded_text_at(item, "");
       service.set_access(mount.substr(0, mount.find(':')), false);
     }
   }
 
-  // A volume is "SOURCE:TARGET:MODE" or a mapping. A source without a dot names a volume.
-  void add_volume(const Value& volume, const std::string& from, ComposeService& service) const {
-    const auto text = text_of(volume, "");
+  // Adds a volume, which is "SOURCE:TARGET:MODE" or a mapping. Only a source that starts with a
+  // dot, or a `bind` source, is treated as a path.
+  void add_volume(const Value& volume, const std::string& base_directory,
+                  ComposeService& service) const {
+    const auto text = expanded_text_at(volume, "");
     const auto parts = split(text, ':');
-    const auto source = parts.size() > 1 ? std::string(parts[0]) : text_of(volume, "source");
+    const auto source =
+        parts.size() > 1 ? std::string(parts[0]) : expanded_text_at(volume, "source");
     const bool is_path = source.starts_with('.') || text_at(volume, "type") == "bind";
     const auto target =
-        parts.empty() ? text_of(volume, "target") : std::string(parts[parts.size() > 1]);
-    service.mount(target, from, is_path ? source : "");
+        parts.empty() ? expanded_text_at(volume, "target") : std::string(parts[parts.size() > 1]);
+    service.mount(target, base_directory, is_path ? source : "");
     service.set_access(target, parts.size() > 2 ? is_one_of("ro", split(parts[2], ','))
-                                                : text_of(volume, "read_only") == "true");
-    service.file_systems[target].volume = storage_named(source);
+                                                : expanded_text_at(volume, "read_only") == "true");
+    service.file_systems[target].volume = describe_storage(source);
     const bool is_copied =
         text_at(volume, "type") != "tmpfs" && !mentions(volume, {"nocopy", "subpath"});
-    if (is_copied && !is_path && is_plain_volume(source) && !may_be_prepared(source))
+    if (is_copied && !is_path && is_fresh_local_volume(source) && !may_change_volume_owner(source))
       service.file_systems[target].owner = FileSystem::Owner::as_in_image;
   }
 
-  // Whether Docker makes it anew, with its own driver. An anonymous volume has no source.
-  [[nodiscard]] bool is_plain_volume(const std::string& source) const {
+  // Returns whether Docker creates the volume itself, with the default local driver. An anonymous
+  // volume has an empty `source`.
+  [[nodiscard]] bool is_fresh_local_volume(const std::string& source) const {
     return !source.starts_with('.') && source.find_first_of("/~$") == std::string::npos &&
            std::ranges::none_of(files_, [&](const std::string& file) {
              const Value* defined = documents_.find({file, {}, {{"volumes"}, {source}}});
@@ -361,28 +383,30 @@ class Project {
            });
   }
 
-  // Any other program that can write to the volume may run chown, if only in a script.
-  [[nodiscard]] bool may_be_prepared(const std::string& source) const {
-    const auto is_written = [&](const Value& volume) {
-      const auto text = text_of(volume, "");
+  // Returns whether some service may change the volume's owner. Any other program that can write to
+  // the volume could run chown, even if only from a script.
+  [[nodiscard]] bool may_change_volume_owner(const std::string& source) const {
+    const auto is_writable_mount = [&](const Value& volume) {
+      const auto text = expanded_text_at(volume, "");
       return text_at_or(volume, "source", text.substr(0, text.find(':'))) == source &&
-             !text.ends_with(":ro") && text_of(volume, "read_only") != "true";
+             !text.ends_with(":ro") && expanded_text_at(volume, "read_only") != "true";
     };
     for (const std::string& file : files_)
-      for (const Member& one : members_at(documents_.root_value_of(file), "services")) {
-        const bool changes_owner = mentions(one.value, {"chown", "chmod"});
-        const bool is_other =
-            has_any_path(one.value, {"image", "build"}) && !mentions(one.value, {"config.file"});
-        if (changes_owner && has_any_path(one.value, {"extends", "volumes_from"})) return true;
-        if ((changes_owner || is_other) &&
-            std::ranges::any_of(items_at(one.value, "volumes"), is_written))
+      for (const Member& service : members_at(documents_.root_value_of(file), "services")) {
+        const bool changes_owner = mentions(service.value, {"chown", "chmod"});
+        const bool is_other_program = has_any_path(service.value, {"image", "build"}) &&
+                                      !mentions(service.value, {"config.file"});
+        if (changes_owner && has_any_path(service.value, {"extends", "volumes_from"})) return true;
+        if ((changes_owner || is_other_program) &&
+            std::ranges::any_of(items_at(service.value, "volumes"), is_writable_mount))
           return true;
       }
     return false;
   }
 
-  // As FileSystem::volume has it. Anonymous volumes and those in memory have no source.
-  [[nodiscard]] std::string storage_named(const std::string& source) const {
+  // Describes the volume in the format of FileSystem::volume. Returns an empty string for anonymous
+  // and in-memory volumes.
+  [[nodiscard]] std::string describe_storage(const std::string& source) const {
     if (source.empty()) return {};
     if (source.starts_with('.') || source.find_first_of("/~") != std::string::npos) {
       const auto path = normalize_path(source);
@@ -393,14 +417,16 @@ class Project {
       const Value* defined = documents_.find({file, {}, {{"volumes"}, {source}}});
       if (defined == nullptr) continue;
       if (text_at(*defined, "driver_opts.type") == "tmpfs") return {};
-      if (auto own = text_of(*defined, "name"); !own.empty()) name = std::move(own);
+      if (auto custom_name = expanded_text_at(*defined, "name"); !custom_name.empty())
+        name = std::move(custom_name);
     }
     return "volume " + in_quotes(name);
   }
 
-  // A port is a number, "HOST:CONTAINER/PROTOCOL" or a mapping. Of a range, the first one counts.
+  // Adds a port, which is a number, "HOST:CONTAINER/PROTOCOL" or a mapping. Only the first port of
+  // a range is used.
   void add_port(const Value& port, ComposeService& service) const {
-    const auto text = text_of(port, "target") + text_of(port, "");
+    const auto text = expanded_text_at(port, "target") + expanded_text_at(port, "");
     const auto last = text.substr(text.rfind(':') + 1);
     if (const auto number = parse_index(last.substr(0, last.find_first_of("-/"))))
       service.ports.push_back({static_cast<std::int64_t>(*number), "a published port"});
@@ -411,8 +437,8 @@ class Project {
     std::string source;
     for (const std::string& file : files_)
       if (const Value* defined = documents_.find({file, {}, {{"configs"}, {name}}}))
-        source = text_of(*defined, "file");
-    const auto target = text_of(config, "target");
+        source = expanded_text_at(*defined, "file");
+    const auto target = expanded_text_at(config, "target");
     service.mount(target.empty() ? '/' + name : target, directory_, source);
   }
 
@@ -422,50 +448,56 @@ class Project {
   Documents& documents_;
   std::set<std::string>& extended_;  // "FILE:SERVICE"
   Variables variables_;
-  std::set<std::string> read_;  // the files that define the service
+  std::set<std::string> defining_files_;  // the files that define the current service
 };
 
-std::string main_file_beside(const std::string& file, const Repository& repository) {
+std::string find_main_compose_file(const std::string& file, const Repository& repository) {
   return repository.find_first_file(
       directory_of(file),
       {"compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"});
 }
 
-// A file of another name that only changes a service of the main file is used with it: -f MAIN -f
-// FILE. Otherwise it is a project of its own.
-std::vector<std::string> files_of_project(const std::string& file, const Member& service,
-                                          Repository& repository) {
-  const auto main = main_file_beside(file, repository);
+// Returns the files of the project to which the service belongs. A file with a non-standard name
+// that only modifies a service of the main file is combined with it, as in `-f MAIN -f FILE`.
+// Otherwise the file is a separate project.
+std::vector<std::string> find_project_files(const std::string& file, const Member& service,
+                                            Repository& repository) {
+  const auto main = find_main_compose_file(file, repository);
   const auto overrides = repository.find_first_file(
       directory_of(file), {"compose.override.yml", "compose.override.yaml",
                            "docker-compose.override.yml", "docker-compose.override.yaml"});
   if (main.empty()) return {file};
   if (file == main || file == overrides)
     return overrides.empty() ? std::vector{main} : std::vector{main, overrides};
-  const auto has = [&](std::string_view key) { return find_member(service.value, key) != nullptr; };
-  const bool is_whole =
-      has("extends") || ((has("image") || has("build")) && has("volumes") && has("command"));
+  const auto has_key = [&](std::string_view key) {
+    return find_member(service.value, key) != nullptr;
+  };
+  const bool is_complete = has_key("extends") || ((has_key("image") || has_key("build")) &&
+                                                  has_key("volumes") && has_key("command"));
   const bool is_in_main = repository.documents.find({main, {}, {{"services"}, {service.key}}});
-  return is_in_main && !is_whole ? std::vector{main, file} : std::vector{file};
+  return is_in_main && !is_complete ? std::vector{main, file} : std::vector{file};
 }
 
-// An included file is a project of its own, unless the including one has variables or files for it.
-void note_includes(const std::string& file, Repository& repository,
-                   std::vector<Container>& containers) {
-  const auto here = directory_of(file);
+// Adds a gap to the containers of an included file if the including file supplies variables or more
+// files for it. Otherwise the included file is read as a separate project.
+void add_gaps_for_includes(const std::string& file, Repository& repository,
+                           std::vector<Container>& containers) {
+  const auto directory = directory_of(file);
   for (const Value& item : items_at(repository.documents.root_value_of(file), "include")) {
-    // Looking a hidden file up makes the search read it.
-    std::ignore = repository.names.from(here, text_at_or(item, "path", text_at(item, "")));
+    // Resolving a hidden file records it as wanted, so that the search reads it.
+    std::ignore = repository.names.resolve(directory, text_at_or(item, "path", text_at(item, "")));
     for (const Value& path : items_at(item, "path"))
-      std::ignore = repository.names.from(here, text_at(path, ""));
-    const bool has_more =
+      std::ignore = repository.names.resolve(directory, text_at(path, ""));
+    const bool has_extra_inputs =
         mentions(item, {"env_file", "project_directory"}) || !items_at(item, "path").empty();
     for (Container& container : containers) {
-      const std::string& own = container.origin.place.file;
-      const bool has_other_variables = directory_of(own) != here &&
-                                       !repository.find_first_file(here, {".env"}).empty() &&
-                                       has_any_word(*repository.documents.text(own), {"$"});
-      if (!(has_more || has_other_variables) || !mentions(item, {name_of(own)})) continue;
+      const std::string& container_file = container.origin.place.file;
+      const bool has_other_variables =
+          directory_of(container_file) != directory &&
+          !repository.find_first_file(directory, {".env"}).empty() &&
+          has_any_word(*repository.documents.text(container_file), {"$"});
+      if (!(has_extra_inputs || has_other_variables) || !mentions(item, {name_of(container_file)}))
+        continue;
       container.origin.gaps.push_back(
           unfollowed_key_gap(repository.documents.place(item), "include", GapKind::patch));
       container.origin.build =
@@ -480,20 +512,21 @@ std::vector<Container> find_compose_containers(std::span<const std::string> file
                                                Repository& repository) {
   std::vector<Container> containers;
   std::set<std::string> extended;
-  std::set<std::string> done;
+  std::set<std::string> seen;
   for (const std::string& file : files) {
     for (const Member& service : members_at(repository.documents.root_value_of(file), "services")) {
-      auto project = files_of_project(file, service, repository);
-      if (!done.insert(joined(project) + ':' + service.key).second) continue;
-      if (auto container = Project(std::move(project), repository, extended).container(service))
+      auto project = find_project_files(file, service, repository);
+      if (!seen.insert(joined(project) + ':' + service.key).second) continue;
+      if (auto container =
+              ComposeProject(std::move(project), repository, extended).build_container(service))
         containers.push_back(*std::move(container));
     }
   }
-  for (const std::string& file : files) note_includes(file, repository, containers);
+  for (const std::string& file : files) add_gaps_for_includes(file, repository, containers);
   std::erase_if(containers, [&](const Container& container) {
     const auto& file = container.origin.place.file;
     return extended.contains(file + ':' + container.name) &&
-           file != main_file_beside(file, repository);
+           file != find_main_compose_file(file, repository);
   });
   return containers;
 }

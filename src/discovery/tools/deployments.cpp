@@ -24,66 +24,72 @@
 namespace tempo_admission::discovery {
 namespace {
 
-void define_all(const ConfigObject& store, Documents& documents, Variables& variables) {
-  for (auto entry = store.entries.rbegin(); entry != store.entries.rend(); ++entry) {
-    const Value* written =
+void define_variables_from_entries(const ConfigObject& config_object, Documents& documents,
+                                   Variables& variables) {
+  for (auto entry = config_object.entries.rbegin(); entry != config_object.entries.rend();
+       ++entry) {
+    const Value* value =
         entry->layer.address.document ? documents.find(entry->layer.address) : nullptr;
-    const auto text = written ? std::optional(text_at(*written, "")) : entry->layer.text;
+    const auto text = value ? std::optional(text_at(*value, "")) : entry->layer.text;
     const bool is_known = entry->layer.holder == Layer::Holder::plain && !entry->has_variables &&
                           text && !text->starts_with("ENC[");
     variables.defined[entry->key] = is_known ? text : std::nullopt;
   }
 }
 
-// Returns whether all its keys are known: one that is not built with the deployer may be patched.
-bool add_source(const Value& source, std::span<const Object> beside, const Place& root,
-                Repository& repository, Variables& variables) {
+// Defines the variables from one `substituteFrom` source. Returns whether all its keys are known,
+// which is false for an object that is not built with the deployer, because it may be patched.
+bool add_substitution_source(const Value& source, std::span<const Object> siblings,
+                             const Place& root, Repository& repository, Variables& variables) {
   const auto kind = text_at(source, "kind");
   const auto name = text_at(source, "name");
-  const auto own = std::ranges::find_if(
-      beside, [&](const Object& object) { return object.kind == kind && object.name == name; });
-  if (own != beside.end()) {
-    define_all(read_config_object(*own, repository.documents), repository.documents, variables);
-    return own->origin.gaps.empty();
+  const auto found = std::ranges::find_if(
+      siblings, [&](const Object& object) { return object.kind == kind && object.name == name; });
+  if (found != siblings.end()) {
+    define_variables_from_entries(read_config_object(*found, repository.documents),
+                                  repository.documents, variables);
+    return found->origin.gaps.empty();
   }
   if (const ConfigObject* nearest = repository.config_objects.find(kind + '/' + name, root))
-    define_all(*nearest, repository.documents, variables);
+    define_variables_from_entries(*nearest, repository.documents, variables);
   return false;
 }
 
-std::string path_at(const Object& object, const Value& value, std::string_view key) {
+std::string expanded_path_at(const Object& object, const Value& value, std::string_view key) {
   const auto path = text_at(value, key);
   return object.origin.variables ? expand(path, *object.origin.variables).text : path;
 }
 
-std::vector<DeployedDirectory> deployments_of_argo(const Object& object) {
+std::vector<DeployedDirectory> find_argo_directories(const Object& object) {
   const Value& tree = *object.tree;
-  const Address spec = object.address.below("spec");
-  std::vector<DeployedDirectory> all;
-  const auto add = [&](const Value* source, const Address& at) {
+  const Address spec = object.address.child("spec");
+  std::vector<DeployedDirectory> directories;
+  const auto add = [&](const Value* source, const Address& address) {
     if (source != nullptr && !text_at(*source, "path").empty())
-      all.push_back({path_at(object, *source, "path"), at.below("kustomize")});
+      directories.push_back(
+          {expanded_path_at(object, *source, "path"), address.child("kustomize")});
   };
   const bool is_set = object.kind == "ApplicationSet";
   const Value* application = find_path(tree, is_set ? "spec.template.spec" : "spec");
-  if (!object.kind.starts_with("Application") || application == nullptr) return all;
-  const Address own = is_set ? spec.below("template").below("spec") : spec;
-  add(find_member(*application, "source"), own.below("source"));
+  if (!object.kind.starts_with("Application") || application == nullptr) return directories;
+  const Address application_address = is_set ? spec.child("template").child("spec") : spec;
+  add(find_member(*application, "source"), application_address.child("source"));
   std::size_t number = 0;
   for (const Value& source : items_at(*application, "sources"))
-    add(&source, own.below("sources").below(std::to_string(number++)));
-  return all;
+    add(&source, application_address.child("sources").child(std::to_string(number++)));
+  return directories;
 }
 
 }  // namespace
 
 std::vector<DeployedDirectory> find_deployed_directories(const Object& object) {
   const Value& tree = *object.tree;
-  const Address spec = object.address.below("spec");
+  const Address spec = object.address.child("spec");
   if (object.kind == "Kustomization" &&
       text_at(tree, "apiVersion").starts_with("kustomize.toolkit.")) {
-    // The top of another repository would be taken for that of this one.
-    const auto path = path_at(object, tree, "spec.path");
+    // Skips the root directory of another repository, which would be mistaken for the root of this
+    // one.
+    const auto path = expanded_path_at(object, tree, "spec.path");
     const bool is_elsewhere =
         normalize_path(path).size() <= 1 &&
         text_at_or(tree, "spec.sourceRef.name", "flux-system") != "flux-system";
@@ -91,24 +97,26 @@ std::vector<DeployedDirectory> find_deployed_directories(const Object& object) {
     if (!is_elsewhere) deployments.push_back({.path = path, .options = spec, .is_flux = true});
     return deployments;
   }
-  return deployments_of_argo(object);
+  return find_argo_directories(object);
 }
 
 std::shared_ptr<const Variables> read_post_build_variables(const Object& deployer,
-                                                           std::span<const Object> beside,
+                                                           std::span<const Object> siblings,
                                                            const Place& root,
                                                            Repository& repository) {
   const auto sources = items_at(*deployer.tree, "spec.postBuild.substituteFrom");
-  const auto written = members_at(*deployer.tree, "spec.postBuild.substitute");
-  if (sources.empty() && written.empty()) return std::make_shared<const Variables>();
+  const auto inline_variables = members_at(*deployer.tree, "spec.postBuild.substitute");
+  if (sources.empty() && inline_variables.empty()) return std::make_shared<const Variables>();
   Variables variables{
       .has_braces = true, .unset = Variables::Unset::default_or_empty, .drops_quotes = true};
   for (const Value& source : sources)
-    if (!add_source(source, beside, {root.file, 1, deployer.origin.place.namespace_name},
-                    repository, variables))
+    if (!add_substitution_source(source, siblings,
+                                 {root.file, 1, deployer.origin.place.namespace_name}, repository,
+                                 variables))
       variables.unset = Variables::Unset::unknown;
-  const Variables unknown{.has_braces = true};  // whatever deploys the deployer may fill these in
-  for (const Member& member : written) {
+  // The tool that deploys this Kustomization may substitute these variables.
+  const Variables unknown{.has_braces = true};
+  for (const Member& member : inline_variables) {
     auto value = expand(text_at(member.value, ""),
                         deployer.origin.variables ? *deployer.origin.variables : unknown);
     variables.defined[member.key] =

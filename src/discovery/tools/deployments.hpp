@@ -1,5 +1,5 @@
-// The directories that objects of Flux and Argo CD have built, and the variables that Flux fills in
-// afterwards. Builds nothing.
+// Finds the directories that Flux and Argo CD objects deploy, and the variables that Flux
+// substitutes after the build.
 #pragma once
 
 #include <memory>
@@ -14,20 +14,21 @@
 namespace tempo_admission::discovery {
 
 struct DeployedDirectory {
-  std::string path;  // from the root of the repository
-  Address options;   // of the mapping with kustomize's keys, which need not exist
+  std::string path;  // relative to the repository root
+  Address options;   // the mapping with kustomize options, which may not exist
   bool is_flux = false;
 };
 
 [[nodiscard]] std::vector<DeployedDirectory> find_deployed_directories(const Object& object);
 
-// Without `postBuild` there are none. Its ConfigMaps are among the objects `beside` it, or else
-// those nearest to `root`. The values of Secrets stay unknown, because findings would show them.
+// Returns the variables from a Flux Kustomization's `postBuild`, or an empty set without one. Its
+// ConfigMaps are looked up in `siblings`, the objects of the same build, and then nearest to
+// `root`. Values from Secrets stay unknown, because findings would reveal them.
 [[nodiscard]] std::shared_ptr<const Variables> read_post_build_variables(
-    const Object& deployer, std::span<const Object> beside, const Place& root,
+    const Object& deployer, std::span<const Object> siblings, const Place& root,
     Repository& repository);
 
-// False if a label or an annotation keeps Flux from filling in the object's variables.
+// Returns false if a label or annotation disables Flux's variable substitution for the object.
 [[nodiscard]] bool allows_substitution(const Object& object);
 
 }  // namespace tempo_admission::discovery

@@ -1,5 +1,5 @@
-// Gathers and changes objects as `kustomize build` does, and as Flux and Argo CD do with the
-// directories that they deploy. Only files that were examined give objects.
+// Emulates `kustomize build`, and the changes that Flux and Argo CD make to the directories that
+// they deploy. Only examined files contribute objects.
 #pragma once
 
 #include <set>
@@ -19,29 +19,31 @@ namespace tempo_admission::discovery {
 struct Build {
   Place root;  // the outermost kustomization
   Declarations declared = {};
-  std::set<std::string> files = {};  // in which its objects are written
+  std::set<std::string> files = {};  // the files that define the build's objects
 };
 
 struct Builds {
-  std::vector<Build> all;
-  std::set<std::string> used;   // the files that are in a build, or patch one
-  std::vector<Gap> unfollowed;  // where a build has stopped on its way to a release or a container
+  std::vector<Build> results;
+  std::set<std::string> used_files;  // the resource and patch files of all builds
+  std::vector<Gap>
+      incomplete_build_gaps;  // builds that stopped before reaching a release or container
 };
 
-// Builds each kustomization that leads to a release or a container and that nothing includes.
-// Invalidates the texts and values that the documents of the repository have returned so far.
+// Builds each top-level kustomization that leads to a release or a container. Invalidates all
+// strings and values that `repository.documents` has returned so far.
 [[nodiscard]] Builds run_kustomize(Repository& repository);
 
-// The kind of the object that stands for all that the `helmCharts` of a kustomization render.
+// The kind of the placeholder object that represents the output of a kustomization's `helmCharts`.
 inline constexpr std::string_view helm_charts_kind = "helmCharts";
 
-// Adds what the generators of a kustomization make, or merges it into the objects.
+// Adds the objects from a kustomization's generators, or merges them into existing objects.
 void apply_generators(const yaml::Value& kustomization, Documents& documents,
                       std::vector<Object>& objects);
 
-// Applies the patches, names, labels and images at the address, in kustomize's order. An object to
-// which something happens that is not understood gets a gap. Files that patch one are `used`.
+// Applies the patches, names, labels and images of the kustomization at `address`, in kustomize's
+// order. An object gets a gap for each change that is not understood. Adds the patch files to
+// `used_files`.
 void apply_transformers(const Address& address, Repository& repository,
-                        std::vector<Object>& objects, std::set<std::string>& used);
+                        std::vector<Object>& objects, std::set<std::string>& used_files);
 
 }  // namespace tempo_admission::discovery

@@ -20,8 +20,8 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// Each release of lgtm-distributed, newest first, was packaged with the newest tempo-distributed of
-// its day. Source: the tags of grafana/helm-charts.
+// The version of tempo-distributed that each release of lgtm-distributed bundles, newest first.
+// Each bundled the latest version available at the time. Source: the tags of grafana/helm-charts.
 constexpr auto bundled_versions =
     std::to_array<std::pair<std::string_view, std::string_view>>({{"3.0.1", "1.52.5"},
                                                                   {"3.0.0", "1.52.5"},
@@ -30,24 +30,26 @@ constexpr auto bundled_versions =
                                                                   {"1.0.1", "1.7.5"},
                                                                   {"1.0.0", "1.6.8"}});
 
-// Empty if the release's tool has none, or it is not among the files.
-std::string lock_file_of(const ReleaseReference& release, const Repository& repository) {
-  const auto here = directory_of(release.origin.place.file);
-  if (release.tool == Tool::helmfile) return repository.find_first_file(here, {"helmfile.lock"});
+// Returns the release's lock file, or an empty string if its tool has none or the file is missing.
+std::string find_lock_file(const ReleaseReference& release, const Repository& repository) {
+  const auto directory = directory_of(release.origin.place.file);
+  if (release.tool == Tool::helmfile)
+    return repository.find_first_file(directory, {"helmfile.lock"});
   if (release.tool != Tool::umbrella_chart) return {};
-  return repository.find_first_file(here, {"Chart.lock", "requirements.lock"});
+  return repository.find_first_file(directory, {"Chart.lock", "requirements.lock"});
 }
 
 }  // namespace
 
 bool is_in_vendored_chart(std::string_view file, const Repository& repository) {
-  for (auto at = directory_of(file); !at.empty(); at = parent_of(at)) {
-    const auto above = parent_of(at);
-    if (above.substr(parent_of(above).size()) != "charts/") continue;
-    const auto list =
-        repository.find_first_file(parent_of(above), {"requirements.yaml", "Chart.yaml"});
-    for (const ReleaseReference& chart : repository.facts_of(list).declared.releases)
-      if (chart.directory.empty() && at.substr(above.size()) == chart.name + '/') return true;
+  for (auto directory = directory_of(file); !directory.empty(); directory = parent_of(directory)) {
+    const auto parent = parent_of(directory);
+    if (parent.substr(parent_of(parent).size()) != "charts/") continue;
+    const auto dependencies_file =
+        repository.find_first_file(parent_of(parent), {"requirements.yaml", "Chart.yaml"});
+    for (const ReleaseReference& chart : repository.facts_of(dependencies_file).declared.releases)
+      if (chart.directory.empty() && directory.substr(parent.size()) == chart.name + '/')
+        return true;
   }
   return false;
 }
@@ -67,10 +69,10 @@ LocalCharts find_local_charts(const Repository& repository) {
   for (const ReleaseReference* parent : parents) {
     const Place& place = parent->origin.place;
     const auto file =
-        repository.names.from(directory_of(place.file), parent->directory + "/Chart.yaml");
-    const auto inner = charts.find(directory_of(file));
-    if (file.empty() || inner == charts.end()) continue;
-    for (ReleaseReference& chart : inner->second)
+        repository.names.resolve(directory_of(place.file), parent->directory + "/Chart.yaml");
+    const auto found = charts.find(directory_of(file));
+    if (file.empty() || found == charts.end()) continue;
+    for (ReleaseReference& chart : found->second)
       chart.origin.gaps.push_back({.place = place,
                                    .reason = "the values of this chart for its subchart " +
                                              in_quotes(parent->name) + " are not followed",
@@ -83,14 +85,14 @@ LocalCharts find_local_charts(const Repository& repository) {
 helm::ChartVersion resolve_locked_version(const ReleaseReference& release, Repository& repository,
                                           std::vector<Gap>& gaps) {
   helm::ChartVersion chart = release.chart;
-  const auto file = lock_file_of(release, repository);
-  const auto wanted = kube::parse_constraint(chart.version.empty() ? "*" : chart.version);
+  const auto file = find_lock_file(release, repository);
+  const auto constraint = kube::parse_constraint(chart.version.empty() ? "*" : chart.version);
   const bool is_exact = chart.version.find_first_not_of("0123456789.") == std::string::npos &&
                         std::ranges::count(chart.version, '.') == 2;
-  if (file.empty() || !wanted || is_exact) return chart;
+  if (file.empty() || !constraint || is_exact) return chart;
   for (const Value& item : items_at(repository.documents.root_value_of(file), "dependencies"))
     if (text_at(item, "name") == helm::base_name(chart.name) &&
-        kube::allows(*wanted, text_at(item, "version")))
+        kube::allows(*constraint, text_at(item, "version")))
       return {chart.name, text_at(item, "version"), chart.repository};
   gaps.push_back(
       {{file}, "this lock file has no version of the chart in the requested range; update it"});
@@ -99,18 +101,18 @@ helm::ChartVersion resolve_locked_version(const ReleaseReference& release, Repos
 
 std::string find_chart_file(const ReleaseReference& release, const FileNames& names) {
   if (release.directory.empty()) return {};
-  const auto here = directory_of(release.origin.place.file);
+  const auto directory = directory_of(release.origin.place.file);
   const auto path = release.directory + "/Chart.yaml";
-  const auto file = release.directory.starts_with('.') ? names.from(here, path) : "";
-  return file.empty() ? names.resolve_from_root(here, path) : file;
+  const auto file = release.directory.starts_with('.') ? names.resolve(directory, path) : "";
+  return file.empty() ? names.resolve_from_root(directory, path) : file;
 }
 
 void resolve_lgtm_subchart(Release& release) {
   if (helm::base_name(release.chart.name) != "lgtm-distributed") return;
-  const auto wanted =
+  const auto constraint =
       kube::parse_constraint(release.chart.version.empty() ? "*" : release.chart.version);
   const auto bundled = std::ranges::find_if(bundled_versions, [&](const auto& row) {
-    return wanted && kube::allows(*wanted, row.first);
+    return constraint && kube::allows(*constraint, row.first);
   });
   release.chart = {"tempo-distributed",
                    bundled == bundled_versions.end() ? "unknown" : std::string(bundled->second)};

@@ -1,5 +1,4 @@
-// The charts in a repository that install Tempo, and what a chart's name and version come to. Knows
-// nothing of values.
+// Finds the charts in a repository that install Tempo, and resolves chart names and versions.
 #pragma once
 
 #include <functional>
@@ -16,23 +15,25 @@
 
 namespace tempo_admission::discovery {
 
-// By directory: each of Tempo's charts that the chart there is or depends on.
+// Maps a local chart's directory to the Tempo charts that it is a copy of or depends on.
 using LocalCharts = std::map<std::string, std::vector<ReleaseReference>, std::less<>>;
 [[nodiscard]] LocalCharts find_local_charts(const Repository& repository);
 
-// The Chart.yaml that a release installs; empty if it is not among the files.
+// Returns the local Chart.yaml that the release installs, or an empty string if there is none.
 [[nodiscard]] std::string find_chart_file(const ReleaseReference& release, const FileNames& names);
 
-// The chart of a dependency or of a helmfile's release, in the version of the lock file beside it.
+// Returns the release's chart with the version that Chart.lock or helmfile.lock pins, if there is
+// such a file. Adds a gap if the lock file has no version in the requested range.
 [[nodiscard]] helm::ChartVersion resolve_locked_version(const ReleaseReference& release,
                                                         Repository& repository,
                                                         std::vector<Gap>& gaps);
 
-// If the release is one of lgtm-distributed, makes it one of the tempo-distributed in that chart.
+// Rewrites a release of lgtm-distributed as a release of its tempo-distributed subchart. Leaves
+// other releases unchanged.
 void resolve_lgtm_subchart(Release& release);
 
-// Whether the file is in the copy of a dependency that a chart has below its charts/, and that it
-// declares as one of Tempo's charts from a repository.
+// Returns whether the file is in a vendored Tempo chart: a directory under charts/ that the parent
+// chart declares as a dependency from a remote repository.
 [[nodiscard]] bool is_in_vendored_chart(std::string_view file, const Repository& repository);
 
 }  // namespace tempo_admission::discovery

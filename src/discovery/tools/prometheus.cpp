@@ -23,10 +23,11 @@ namespace {
 
 constexpr std::int64_t prometheus_port = 9090;
 constexpr std::string_view receiver_flag = "--web.enable-remote-write-receiver";
-// The flag came with 2.33. The feature of this name came with 2.25, and Prometheus 3 ignores it.
+// `receiver_flag` was added in Prometheus 2.33. This older feature flag was added in 2.25, and
+// Prometheus 3 ignores it.
 constexpr std::string_view receiver_feature = "remote-write-receiver";
 
-// A chart of prometheus-community. Its Service has the full name of the release and a suffix.
+// A prometheus-community chart. Its Service is named with the release's full name plus `suffix`.
 struct PrometheusChart {
   std::string_view name;
   std::size_t max_full_name_bytes;
@@ -42,18 +43,20 @@ constexpr auto prometheus_charts = std::to_array<PrometheusChart>({
      "add web.enable-remote-write-receiver to server.extraFlags in its values"},
 });
 
-// Any word for it counts, unless it is a switch that is off.
+// Returns whether any key or value mentions the remote-write receiver, except for a key that is set
+// to false.
 bool may_enable_receiver(const Value& value) {
   if (has_any_word(text_at(value, ""), {receiver_feature, "RemoteWriteReceiver"})) return true;
   return std::ranges::any_of(value.items, may_enable_receiver) ||
-         std::ranges::any_of(value.members, [](const Member& one) {
-           if (!has_any_word(one.key, {receiver_feature, "RemoteWriteReceiver"}))
-             return may_enable_receiver(one.value);
-           return text_at(one.value, "") != "false";
+         std::ranges::any_of(value.members, [](const Member& member) {
+           if (!has_any_word(member.key, {receiver_feature, "RemoteWriteReceiver"}))
+             return may_enable_receiver(member.value);
+           return text_at(member.value, "") != "false";
          });
 }
 
-// Without a route prefix, the path of the external URL is one.
+// Returns whether the URL paths may have a prefix. Without a route prefix, Prometheus uses the path
+// of its external URL as the prefix.
 bool may_have_prefix(const Value& value) {
   return mentions(value, {"route-prefix", "external-url", "routePrefix", "prefixURL", "baseURL"});
 }
@@ -63,8 +66,9 @@ bool is_prometheus_image(std::string_view image) {
   return name.ends_with("/prom/prometheus") || name.ends_with("/prometheus/prometheus");
 }
 
-// `arguments` is a list, a string, or null. A variable in place of one may be any flag.
-WriteReceiver receiver_of(const std::string& image, const Value* arguments) {
+// Determines from a Prometheus container's arguments whether its receiver is enabled. `arguments`
+// is a list, a string or null. A variable in place of an argument could be any flag.
+WriteReceiver read_write_receiver(const std::string& image, const Value* arguments) {
   const auto add_flag = "add " + std::string(receiver_flag);
   if (arguments == nullptr)
     return {add_flag + " and --config.file=/etc/prometheus/prometheus.yml to its arguments"};
@@ -85,14 +89,15 @@ WriteReceiver receiver_of(const std::string& image, const Value* arguments) {
   return receiver;
 }
 
-std::set<std::string> labels_in(const Value& value, std::string_view path) {
+std::set<std::string> read_label_pairs(const Value& value, std::string_view path) {
   std::set<std::string> labels;
-  for (const Member& one : members_at(value, path))
-    labels.insert(one.key + '=' + text_at(one.value, ""));
+  for (const Member& member : members_at(value, path))
+    labels.insert(member.key + '=' + text_at(member.value, ""));
   return labels;
 }
 
-// A Service chooses a port as it chooses pods. No key of a label has a blank.
+// Encodes a port as a pseudo-label, so that a Service can match ports the way it matches labels. It
+// cannot collide with a real label, because label keys contain no spaces.
 std::string port_label(std::string_view name_or_number) {
   return "port " + std::string(name_or_number);
 }
@@ -100,37 +105,39 @@ std::string port_label(std::string_view name_or_number) {
 class PrometheusReader {
  public:
   PrometheusReader(const Value& document, Documents& documents,
-                   std::vector<AddressReference>& found)
-      : document_(document), documents_(documents), found_(found) {}
+                   std::vector<AddressReference>& references)
+      : document_(document), documents_(documents), references_(references) {}
 
-  // What is not understood, and names the receiver, may be a patch or values for any Prometheus.
+  // Reads the document. An unrecognized document that mentions the receiver may be a patch or
+  // values for any Prometheus, so it is recorded as a `receiver_flag`.
   void read() {
     if (!is_object(document_) && !members_at(document_, "services").empty()) {
       for (const Member& service : members_at(document_, "services"))
         if (!read_compose(service) && may_enable_receiver(service.value))
-          add(AddressUse::receiver_flag);
+          add_reference(AddressUse::receiver_flag);
       return;
     }
     const auto kind = text_at(document_, "kind");
     if (kind == "Service") return read_service();
     if (kind == "CustomResourceDefinition") return;
-    const bool is_read = kind == "Prometheus" ? read_resource() : read_pod() || read_release();
-    if (!is_read && may_enable_receiver(document_)) add(AddressUse::receiver_flag);
+    const bool is_read =
+        kind == "Prometheus" ? read_operator_prometheus() : read_pod() || read_release();
+    if (!is_read && may_enable_receiver(document_)) add_reference(AddressUse::receiver_flag);
   }
 
  private:
-  AddressReference& add(AddressUse use, std::set<std::string> labels = {}) {
+  AddressReference& add_reference(AddressUse use, std::set<std::string> labels = {}) {
     AddressReference& added =
-        found_.emplace_back(AddressReference{.use = use,
-                                             .place = documents_.place(document_),
-                                             .is_in_cluster = is_object(document_),
-                                             .labels = std::move(labels)});
+        references_.emplace_back(AddressReference{.use = use,
+                                                  .place = documents_.place(document_),
+                                                  .is_in_cluster = is_object(document_),
+                                                  .labels = std::move(labels)});
     added.place.namespace_name = target_namespace(document_);
     return added;
   }
 
-  void add_name(std::string name, std::int64_t port, std::set<std::string> labels) {
-    AddressReference& service = add(AddressUse::service, std::move(labels));
+  void add_service_reference(std::string name, std::int64_t port, std::set<std::string> labels) {
+    AddressReference& service = add_reference(AddressUse::service, std::move(labels));
     service.name = std::move(name);
     service.port = port;
   }
@@ -141,31 +148,33 @@ class PrometheusReader {
         has_any_path(service.value, {"entrypoint", "extends", "build"}))
       return false;
     const std::set labels = {"service " + service.key};
-    add(AddressUse::prometheus, labels).receiver =
-        receiver_of(image, find_member(service.value, "command"));
+    add_reference(AddressUse::prometheus, labels).receiver =
+        read_write_receiver(image, find_member(service.value, "command"));
     for (const auto& name :
          std::set{service.key, text_at_or(service.value, "container_name", service.key)})
-      add_name(name, 0, labels);
+      add_service_reference(name, 0, labels);
     return true;
   }
 
   void read_service() {
-    const auto selector = labels_in(document_, "spec.selector");
+    const auto selector = read_label_pairs(document_, "spec.selector");
     if (selector.empty()) return;
     for (const Value& port : items_at(document_, "spec.ports")) {
       const auto number = text_at(port, "port");
       auto labels = selector;
       labels.insert(port_label(text_at_or(port, "targetPort", number)));
-      if (const auto own = parse_index(number))
-        add_name(text_at(document_, "metadata.name"), static_cast<std::int64_t>(*own), labels);
+      if (const auto port_number = parse_index(number))
+        add_service_reference(text_at(document_, "metadata.name"),
+                              static_cast<std::int64_t>(*port_number), labels);
     }
   }
 
-  // A `command` other than the image's own may be a script.
+  // Reads a workload that runs Prometheus, and returns whether it is one. Skips a container whose
+  // `command` is not the Prometheus binary, because that may be a script.
   bool read_pod() {
     const Value* pod = find_path(document_, "spec.template");
     if (pod == nullptr) pod = &document_;
-    auto labels = labels_in(*pod, "metadata.labels");
+    auto labels = read_label_pairs(*pod, "metadata.labels");
     for (const Value& container : items_at(*pod, "spec.containers")) {
       const auto image = text_at(container, "image");
       const auto command = items_at(container, "command");
@@ -175,33 +184,38 @@ class PrometheusReader {
       for (const Value& port : items_at(container, "ports"))
         labels.insert(
             {port_label(text_at(port, "name")), port_label(text_at(port, "containerPort"))});
-      add(AddressUse::prometheus, labels).receiver =
-          receiver_of(image, find_member(container, "args"));
+      add_reference(AddressUse::prometheus, labels).receiver =
+          read_write_receiver(image, find_member(container, "args"));
       return true;
     }
     return false;
   }
 
-  void add_deployed(const Value& settings, std::set<std::string> labels, std::string_view hint) {
-    add(AddressUse::prometheus, std::move(labels)).receiver = {
+  void add_managed_server(const Value& settings, std::set<std::string> labels,
+                          std::string_view hint) {
+    add_reference(AddressUse::prometheus, std::move(labels)).receiver = {
         .how_to_enable = std::string(may_enable_receiver(settings) ? "" : hint),
         .has_prefix = may_have_prefix(settings)};
   }
 
-  // Of prometheus-operator, which makes the Service "prometheus-operated".
-  bool read_resource() {
+  // Reads a Prometheus resource of prometheus-operator, which creates the Service
+  // "prometheus-operated".
+  bool read_operator_prometheus() {
     const auto name = text_at(document_, "metadata.name");
-    const std::set<std::string> of_all = {"app.kubernetes.io/name=prometheus", port_label("web")};
-    auto labels = of_all;
+    const std::set<std::string> common_labels = {"app.kubernetes.io/name=prometheus",
+                                                 port_label("web")};
+    auto labels = common_labels;
     labels.insert({"prometheus=" + name, "operator.prometheus.io/name=" + name,
                    port_label(std::to_string(prometheus_port))});
-    labels.merge(labels_in(document_, "spec.podMetadata.labels"));
-    add_deployed(document_, labels, "set 'spec.enableRemoteWriteReceiver' to true in its resource");
-    add_name("prometheus-operated", prometheus_port, of_all);
+    labels.merge(read_label_pairs(document_, "spec.podMetadata.labels"));
+    add_managed_server(document_, labels,
+                       "set 'spec.enableRemoteWriteReceiver' to true in its resource");
+    add_service_reference("prometheus-operated", prometheus_port, common_labels);
     return true;
   }
 
-  // Of Flux or Argo CD, if all of its values are in the object.
+  // Reads a Flux or Argo CD release of a Prometheus chart. Returns false for other objects, and for
+  // a release whose values are not all inline.
   bool read_release() {
     const auto name =
         text_at(document_, "spec.chart.spec.chart") + text_at(document_, "spec.source.chart");
@@ -210,25 +224,26 @@ class PrometheusReader {
         has_any_path(document_, {"spec.valuesFrom", "spec.source.helm.valueFiles"}))
       return false;
     const auto target = text_at(document_, "spec.targetNamespace");
-    auto full = (target.empty() ? "" : target + '-') + text_at(document_, "metadata.name");
-    full = text_at_or(document_, "spec.releaseName",
-                      text_at_or(document_, "spec.source.helm.releaseName", full));
-    const std::set labels = {"release " + full};
-    if (!has_any_word(full, {name})) full += '-' + name;
-    full =
-        text_at_or(document_, "spec.values.fullnameOverride",
-                   text_at_or(document_, "spec.source.helm.valuesObject.fullnameOverride", full));
-    full = full.substr(0, chart->max_full_name_bytes);
-    if (full.ends_with('-')) full.pop_back();
-    add_deployed(document_, labels, chart->hint);
-    add_name(full + std::string(chart->suffix), chart->port, labels);
-    if (chart->port == prometheus_port) add_name("prometheus-operated", prometheus_port, labels);
+    auto full_name = (target.empty() ? "" : target + '-') + text_at(document_, "metadata.name");
+    full_name = text_at_or(document_, "spec.releaseName",
+                           text_at_or(document_, "spec.source.helm.releaseName", full_name));
+    const std::set labels = {"release " + full_name};
+    if (!has_any_word(full_name, {name})) full_name += '-' + name;
+    full_name = text_at_or(
+        document_, "spec.values.fullnameOverride",
+        text_at_or(document_, "spec.source.helm.valuesObject.fullnameOverride", full_name));
+    full_name = full_name.substr(0, chart->max_full_name_bytes);
+    if (full_name.ends_with('-')) full_name.pop_back();
+    add_managed_server(document_, labels, chart->hint);
+    add_service_reference(full_name + std::string(chart->suffix), chart->port, labels);
+    if (chart->port == prometheus_port)
+      add_service_reference("prometheus-operated", prometheus_port, labels);
     return true;
   }
 
   const Value& document_;
   Documents& documents_;
-  std::vector<AddressReference>& found_;
+  std::vector<AddressReference>& references_;
 };
 
 }  // namespace
@@ -240,9 +255,9 @@ bool may_concern_prometheus(std::string_view text) {
 }
 
 void add_prometheus_references(const Value& document, Documents& documents,
-                               std::vector<AddressReference>& found) {
+                               std::vector<AddressReference>& references) {
   if (!document.members.empty() || !document.items.empty())
-    PrometheusReader(document, documents, found).read();
+    PrometheusReader(document, documents, references).read();
 }
 
 }  // namespace tempo_admission::discovery

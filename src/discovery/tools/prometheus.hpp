@@ -1,5 +1,5 @@
-// Finds each Prometheus in a file, the names that lead to it, and whether it takes remote writes.
-// Knows nothing of other files.
+// Finds the Prometheus servers in one file, the names that resolve to them, and whether they accept
+// remote writes.
 #pragma once
 
 #include <string_view>
@@ -12,8 +12,8 @@ namespace tempo_admission::discovery {
 
 [[nodiscard]] bool may_concern_prometheus(std::string_view text);
 
-// Adds the uses `receiver_flag`, `service` and `prometheus` of one document.
+// Adds the document's references of the kinds `receiver_flag`, `service` and `prometheus`.
 void add_prometheus_references(const yaml::Value& document, Documents& documents,
-                               std::vector<AddressReference>& found);
+                               std::vector<AddressReference>& references);
 
 }  // namespace tempo_admission::discovery

@@ -1,5 +1,5 @@
-// The ways in which tools refer to a chart and its values, as rows of one table, and the objects
-// that name charts. Reads one document and knows nothing of other files.
+// Finds Helm releases and chart sources in one document, using the table of each tool's keys in
+// tools.hpp.
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -29,40 +29,47 @@ namespace {
 
 using By = LayerReference::By;
 
-// An empty cell of the table finds nothing.
-const Value* find_cell(const Value& mapping, std::string_view path) {
+// Like find_path(), but returns null for an empty path, which marks an unused field of a schema.
+const Value* find_schema_path(const Value& mapping, std::string_view path) {
   return path.empty() ? nullptr : find_path(mapping, path);
 }
 
-// A patch of an Application may have nothing but values.
-const ReleaseSchema* row_of(const Value& mapping, std::string_view within, std::string_view kind) {
+// Returns the schema of the tool that declares a release in `mapping`, or null. A patch for an Argo
+// CD Application may contain nothing but values.
+const ReleaseSchema* find_release_schema(const Value& mapping, std::string_view parent,
+                                         std::string_view kind) {
   if (kind.starts_with("Application") && find_path(mapping, "helm.values") != nullptr)
     return release_schemas.data();
-  if (within == "HelmChartConfig") within = "HelmChart";
-  const auto found = std::ranges::find_if(release_schemas, [&](const ReleaseSchema& row) {
-    const auto has = [&](std::string_view key) { return find_cell(mapping, key) != nullptr; };
-    return (!within.empty() && row.within == within) || std::ranges::any_of(row.marks, has);
+  if (parent == "HelmChartConfig") parent = "HelmChart";
+  const auto found = std::ranges::find_if(release_schemas, [&](const ReleaseSchema& schema) {
+    const auto has_key = [&](std::string_view key) {
+      return find_schema_path(mapping, key) != nullptr;
+    };
+    return (!parent.empty() && schema.parent == parent) ||
+           std::ranges::any_of(schema.identifying_keys, has_key);
   });
   return found == release_schemas.end() ? nullptr : &*found;
 }
 
-std::string known_keys(const ReleaseSchema& row) {
-  std::string known = joined(std::array{row.harmless, row.chart, row.version, row.repository}, " ");
-  for (const LayerKey& key : row.layers) (known += ' ') += key.path;
-  return known;
+std::string list_known_keys(const ReleaseSchema& schema) {
+  std::string keys = joined(
+      std::array{schema.harmless_keys, schema.chart, schema.version, schema.repository}, " ");
+  for (const LayerKey& key : schema.layers) (keys += ' ') += key.path;
+  return keys;
 }
 
-LayerReference file_reference(std::string name, KeyContent holds) {
-  if (holds != KeyContent::chart_files) return {By::file, std::move(name)};
+LayerReference file_reference(std::string name, KeyContent key_content) {
+  if (key_content != KeyContent::chart_files) return {By::file, std::move(name)};
   if (name.starts_with('$')) return {By::repository_file, name.substr(name.find('/') + 1)};
-  const bool is_charts_own = name == "values.yaml";
+  const bool is_default_values_file = name == "values.yaml";
   return {name.starts_with('/') ? By::repository_file : By::chart_file,
           std::move(name),
           {},
-          is_charts_own};
+          is_default_values_file};
 }
 
-// Flux sets a value with a targetPath as --set does.
+// Builds the layer for an item of Flux's `valuesFrom`. With `targetPath`, Flux sets a single value
+// as --set does.
 LayerReference object_reference(const Value& item) {
   return {.by = By::entry,
           .name = text_at(item, "kind") + '/' + text_at(item, "name") + '/' +
@@ -72,32 +79,38 @@ LayerReference object_reference(const Value& item) {
                     .typing = Layer::Typing::infer_unless_quoted}};
 }
 
-Layer::Typing typing_of(const Value& value, KeyContent holds) {
+Layer::Typing typing_of(const Value& value, KeyContent key_content) {
   const bool is_text = std::holds_alternative<std::string>(value.scalar) &&
                        !is_listed(text_at(value, ""), "true false null");
-  const bool is_string = holds == KeyContent::strings || (holds == KeyContent::typed && is_text);
+  const bool is_string =
+      key_content == KeyContent::strings || (key_content == KeyContent::typed && is_text);
   return is_string ? Layer::Typing::string : Layer::Typing::infer;
 }
 
 class ReferenceReader {
  public:
   ReferenceReader(const Object& object, Documents& documents, Declarations& declared)
-      : object_(object), documents_(documents), declared_(declared), here_(object.address) {}
+      : object_(object),
+        documents_(documents),
+        declared_(declared),
+        current_address_(object.address) {}
 
   void read() {
     const Value& value = *object_.tree;
     if (text_at(value, "apiVersion").starts_with("source.toolkit.fluxcd.io/")) {
-      const auto address = text_of(value, "spec.url");
-      const auto version = text_of(value, find_path(value, "spec.version")      ? "spec.version"
-                                          : find_path(value, "spec.ref.semver") ? "spec.ref.semver"
-                                                                                : "spec.ref.tag");
+      const auto address = expanded_text_at(value, "spec.url");
+      const auto version =
+          expanded_text_at(value, find_path(value, "spec.version")      ? "spec.version"
+                                  : find_path(value, "spec.ref.semver") ? "spec.ref.semver"
+                                                                        : "spec.ref.tag");
       if (is_listed(object_.kind, "OCIRepository HelmChart HelmRepository"))
         declared_.sources.push_back({object_.origin,
                                      object_.kind + '/' + object_.name,
                                      {text_at_or(value, "spec.chart", address), version, address}});
       return;
     }
-    // A copy of one of Tempo's charts. Other charts may have the same name.
+    // Recognizes a local copy of one of Tempo's charts. The description is checked, because other
+    // charts may have the same name.
     if (text_at(value, "name") == helm::tenants_chart ||
         is_one_of(text_at(value, "description"),
                   {"Grafana Tempo Single Binary Mode", "Grafana Tempo in MicroService mode"}))
@@ -116,30 +129,31 @@ class ReferenceReader {
       origin.place.line = place.line;
     return origin;
   }
-  // With the variables that Flux fills in.
-  [[nodiscard]] std::string text_of(const Value& mapping, std::string_view path) const {
+  // Returns the text at `path`, with Flux's variables expanded.
+  [[nodiscard]] std::string expanded_text_at(const Value& mapping, std::string_view path) const {
     auto text = path.empty() ? "" : text_at(mapping, path);
     return object_.origin.variables ? expand(text, *object_.origin.variables).text : text;
   }
 
-  void visit(const Value& value, std::string_view within) {
+  void visit(const Value& value, std::string_view parent) {
     const auto descend = [this](const Value& inner, const std::string& key, std::string_view list) {
       if (inner.kind == NodeKind::scalar) return;
-      here_.steps.push_back({key});
+      current_address_.steps.push_back({key});
       visit(inner, list);
-      here_.steps.pop_back();
+      current_address_.steps.pop_back();
     };
     for (std::size_t i = 0; i < value.items.size(); ++i)
-      descend(value.items[i], std::to_string(i), within);
+      descend(value.items[i], std::to_string(i), parent);
     if (value.members.empty()) return;
-    const ReleaseSchema* row = row_of(value, within, object_.kind);
-    if (row != nullptr) add_release(value, *row);
+    const ReleaseSchema* schema = find_release_schema(value, parent, object_.kind);
+    if (schema != nullptr) add_release(value, *schema);
     const auto kind = text_at(value, "kind");
     const std::string no_name;
     for (const Member& member : value.members) {
-      // A label may be called `chart`, and the `chart` of a release has one of its own.
+      // Skips keys that could be mistaken for a release: a label may be named `chart`, and a
+      // release's `chart` block has a nested `chart` key.
       if (is_one_of(member.key, {"labels", "matchLabels"}) ||
-          (row != nullptr && member.key == "chart"))
+          (schema != nullptr && member.key == "chart"))
         continue;
       const bool is_list = member.value.kind == NodeKind::sequence;
       descend(member.value, member.key,
@@ -149,10 +163,13 @@ class ReferenceReader {
     }
   }
 
-  // The chart of a release may also be a directory, or be named by another object.
-  void read_chart(const Value& mapping, const ReleaseSchema& row, ReleaseReference& release) const {
-    const auto name = text_of(mapping, row.chart);
-    release.chart = {{}, text_of(mapping, row.version), text_of(mapping, row.repository)};
+  // Reads the release's chart, which may also be a directory, or be specified by another object.
+  void read_chart(const Value& mapping, const ReleaseSchema& schema,
+                  ReleaseReference& release) const {
+    const auto name = expanded_text_at(mapping, schema.chart);
+    release.chart = {{},
+                     expanded_text_at(mapping, schema.version),
+                     expanded_text_at(mapping, schema.repository)};
     release.directory = name.find('/') == name.npos ? text_at(mapping, "chartPath") : name;
     set_chart_name(name, release);
     for (const Value& alias : items_at(*object_.tree, "repositories"))
@@ -169,29 +186,32 @@ class ReferenceReader {
     const auto address = text_at(mapping, "repoURL");
     if (!name.empty() || address.empty()) return;
     if (address.starts_with("oci://")) return set_chart_name(address, release);
-    release.chart = {};  // in Git, the revision is not the chart's
+    release.chart = {};  // a Git revision is not a chart version
     release.source = address + '/';
     release.directory = text_at(mapping, "path");
   }
 
-  void add_all_layers(const Value& mapping, const ReleaseSchema& row, ReleaseReference& release) {
-    for (const LayerKey& key : row.layers) {
-      const Value* value = find_cell(mapping, key.path);
-      if (value == nullptr || find_cell(mapping, key.unless) != nullptr) continue;
-      Address at = here_;
-      for (const auto step : names_in_path(key.path)) at.steps.push_back({std::string(step)});
-      add_layers(*value, key.holds, at, release);
+  void add_all_layers(const Value& mapping, const ReleaseSchema& schema,
+                      ReleaseReference& release) {
+    for (const LayerKey& key : schema.layers) {
+      const Value* value = find_schema_path(mapping, key.path);
+      if (value == nullptr || find_schema_path(mapping, key.superseded_by) != nullptr) continue;
+      Address address = current_address_;
+      for (const auto step : names_in_path(key.path)) address.steps.push_back({std::string(step)});
+      add_layers(*value, key.key_content, address, release);
     }
-    for (LayerReference& one : release.layers)
-      one.layer.variables = variables_of(one, row.substitution);
+    for (LayerReference& reference : release.layers)
+      reference.layer.variables = variables_for_layer(reference, schema.substitution);
   }
 
-  // The keys of an ApplicationSet's list element mean what its template makes of them, so those
-  // that are not known share one gap, which lacks as much as the worst of them.
-  void add_gaps_of_keys(const Value& mapping, const ReleaseSchema& row, Origin& origin) const {
+  // Adds a gap for each unknown key of the release. In an ApplicationSet's list element, the
+  // template determines what the keys mean, so all unknown keys share one gap of the most severe
+  // kind.
+  void add_unknown_key_gaps(const Value& mapping, const ReleaseSchema& schema,
+                            Origin& origin) const {
     std::vector<Gap> gaps;
-    add_gaps_for_unknown_keys(mapping, known_keys(row), documents_, gaps);
-    const auto& steps = here_.steps;
+    add_gaps_for_unknown_keys(mapping, list_known_keys(schema), documents_, gaps);
+    const auto& steps = current_address_.steps;
     const bool is_application_set_element = object_.kind == "ApplicationSet" && steps.size() > 1 &&
                                             steps[steps.size() - 2].key == "elements";
     if (!is_application_set_element || gaps.empty()) return append(origin.gaps, gaps);
@@ -202,52 +222,56 @@ class ReferenceReader {
          std::ranges::max_element(gaps, {}, &Gap::kind)->kind});
   }
 
-  void add_release(const Value& mapping, const ReleaseSchema& row) {
+  void add_release(const Value& mapping, const ReleaseSchema& schema) {
     if (text_at(mapping, "installed") == "false") return;
-    ReleaseReference release{.tool = row.tool,
+    ReleaseReference release{.tool = schema.tool,
                              .origin = origin_of(mapping),
                              .name = text_at_or(mapping, "name", object_.name)};
-    read_chart(mapping, row, release);
-    release.release_name = text_at_or(mapping, "helm.releaseName", text_of(mapping, "releaseName"));
+    read_chart(mapping, schema, release);
+    release.release_name =
+        text_at_or(mapping, "helm.releaseName", expanded_text_at(mapping, "releaseName"));
     release.target_namespace =
-        text_of(mapping, "targetNamespace") + text_of(mapping, "namespace") +
-        text_of(*object_.tree, object_.is_application_set_element
-                                   ? "spec.template.spec.destination.namespace"
-                                   : "spec.destination.namespace");
-    add_gaps_of_keys(mapping, row, release.origin);
-    for (const auto& [path, word] : row.outer)
-      if (const Value* outer = find_cell(*object_.tree, path); outer && mentions(*outer, {word}))
-        release.origin.gaps.push_back(unfollowed_key_gap(documents_.place(*outer), path));
-    if (row.tool == Tool::umbrella_chart) {
+        expanded_text_at(mapping, "targetNamespace") + expanded_text_at(mapping, "namespace") +
+        expanded_text_at(*object_.tree, object_.is_application_set_element
+                                            ? "spec.template.spec.destination.namespace"
+                                            : "spec.destination.namespace");
+    add_unknown_key_gaps(mapping, schema, release.origin);
+    for (const auto& [path, word] : schema.outer_settings)
+      if (const Value* setting = find_schema_path(*object_.tree, path);
+          setting && mentions(*setting, {word}))
+        release.origin.gaps.push_back(unfollowed_key_gap(documents_.place(*setting), path));
+    if (schema.tool == Tool::umbrella_chart) {
       release.subchart = text_at_or(mapping, "alias", release.name);
       release.condition = text_at(mapping, "condition");
       return add_chart(std::move(release));
     }
-    add_all_layers(mapping, row, release);
-    if (row.tool != Tool::helm || !release.layers.empty() ||
+    add_all_layers(mapping, schema, release);
+    if (schema.tool != Tool::helm || !release.layers.empty() ||
         (installs_tempo(release.chart.name) && !release.chart.version.empty()))
       declared_.releases.push_back(std::move(release));
   }
 
-  [[nodiscard]] std::shared_ptr<const Variables> variables_of(const LayerReference& layer,
-                                                              Substitution substitution) const {
-    const bool is_here = layer.by == By::content;
+  [[nodiscard]] std::shared_ptr<const Variables> variables_for_layer(
+      const LayerReference& layer, Substitution substitution) const {
+    const bool is_inline = layer.by == By::content;
     Variables variables;
-    if (substitution == Substitution::references) variables.marks.emplace_back("ref+");
-    if (is_here && (substitution == Substitution::references ||
-                    substitution == Substitution::templates || object_.kind == "ApplicationSet"))
-      variables.marks.emplace_back("{{");
+    if (substitution == Substitution::references) variables.template_markers.emplace_back("ref+");
+    if (is_inline && (substitution == Substitution::references ||
+                      substitution == Substitution::templates || object_.kind == "ApplicationSet"))
+      variables.template_markers.emplace_back("{{");
     variables.has_bare_names =
         substitution == Substitution::environment && !layer.layer.parameter.empty();
     variables.has_braces = variables.has_bare_names || substitution == Substitution::braces;
-    if (variables.marks.empty() && !variables.has_braces) return object_.origin.variables;
+    if (variables.template_markers.empty() && !variables.has_braces)
+      return object_.origin.variables;
     return std::make_shared<const Variables>(std::move(variables));
   }
 
-  // What an element of an ApplicationSet has filled in is not written at that address.
-  [[nodiscard]] Layer parameter_layer(const Value& value, KeyContent holds, const Address& at,
-                                      const std::string& name) const {
-    Layer layer{.address = at, .parameter = name, .typing = typing_of(value, holds)};
+  // Builds the layer for a --set parameter. A value that an ApplicationSet's element has filled in
+  // does not exist at `address`, so the layer stores its text.
+  [[nodiscard]] Layer parameter_layer(const Value& value, KeyContent key_content,
+                                      const Address& address, const std::string& name) const {
+    Layer layer{.address = address, .parameter = name, .typing = typing_of(value, key_content)};
     if (!object_.is_application_set_element || value.source) return layer;
     layer.address = {object_.origin.place.file};
     layer.text = text_at(value, "");
@@ -255,12 +279,13 @@ class ReferenceReader {
     return layer;
   }
 
-  void add_parameters(const Value& value, KeyContent holds, const Address& at,
+  void add_parameters(const Value& value, KeyContent key_content, const Address& address,
                       const std::string& name, ReleaseReference& release) {
     if (!name.empty() && value.kind != NodeKind::mapping)
-      return release.layers.push_back({.layer = parameter_layer(value, holds, at, name)});
+      return release.layers.push_back(
+          {.layer = parameter_layer(value, key_content, address, name)});
     for (const Member& member : value.members)
-      add_parameters(member.value, holds, at.below(member.key),
+      add_parameters(member.value, key_content, address.child(member.key),
                      name.empty() ? member.key : name + '.' + member.key, release);
     for (std::size_t i = 0; i < value.items.size(); ++i) {
       const Value& item = value.items[i];
@@ -268,33 +293,38 @@ class ReferenceReader {
       add_gaps_for_unknown_keys(item, "name value forceString", documents_, gaps);
       for (Gap& gap : gaps) gap.only_value = value_path_of_parameter(text_at(item, "name"));
       append(release.origin.gaps, gaps);
-      const Value* given = find_member(item, "value");
-      if (given == nullptr || text_at(item, "name").empty()) continue;
-      add_parameters(*given, text_at(item, "forceString") == "true" ? KeyContent::strings : holds,
-                     at.below(std::to_string(i)).below("value"), text_at(item, "name"), release);
+      const Value* item_value = find_member(item, "value");
+      if (item_value == nullptr || text_at(item, "name").empty()) continue;
+      add_parameters(
+          *item_value, text_at(item, "forceString") == "true" ? KeyContent::strings : key_content,
+          address.child(std::to_string(i)).child("value"), text_at(item, "name"), release);
     }
   }
 
-  void add_layers(const Value& value, KeyContent holds, const Address& at,
+  void add_layers(const Value& value, KeyContent key_content, const Address& address,
                   ReleaseReference& release) {
-    if (holds >= KeyContent::parameters) return add_parameters(value, holds, at, {}, release);
+    if (key_content >= KeyContent::parameters)
+      return add_parameters(value, key_content, address, {}, release);
     for (std::size_t i = 0; i < value.items.size(); ++i) {
       const Value& item = value.items[i];
-      if (holds == KeyContent::objects)
+      if (key_content == KeyContent::objects)
         release.layers.push_back(object_reference(item));
       else if (const auto name = text_at(item, ""); !name.empty() && name.find('\n') == name.npos)
-        release.layers.push_back(file_reference(name, holds));
+        release.layers.push_back(file_reference(name, key_content));
       else
-        add_layers(item, holds, at.below(std::to_string(i)), release);
+        add_layers(item, key_content, address.child(std::to_string(i)), release);
     }
     if (value.kind == NodeKind::sequence || is_null(value)) return;
-    if (holds > KeyContent::patch)
-      return release.layers.push_back(file_reference(text_at(value, ""), holds));
-    release.layers.push_back({.layer = {.address = at, .is_patch = holds == KeyContent::patch}});
+    if (key_content > KeyContent::patch)
+      return release.layers.push_back(file_reference(text_at(value, ""), key_content));
+    release.layers.push_back(
+        {.layer = {.address = address, .is_patch = key_content == KeyContent::patch}});
     if (contains_tempo_values(value, Packing::none, documents_)) release.has_tempo_values = true;
   }
 
-  // A chart is a release of its own values.yaml. A dependency in a directory has only that.
+  // Records a chart or dependency from Chart.yaml as a release whose only layer is values.yaml. A
+  // dependency in a local directory is always recorded, with that directory. Other charts are
+  // recorded only if they install Tempo.
   void add_chart(ReleaseReference release) {
     const std::string& repository = release.chart.repository;
     if (!is_listed(name_of(object_.origin.place.file), "Chart.yaml requirements.yaml")) return;
@@ -310,24 +340,24 @@ class ReferenceReader {
   const Object& object_;
   Documents& documents_;
   Declarations& declared_;
-  Address here_;
+  Address current_address_;
 };
 
 }  // namespace
 
 bool has_tempo_values(const Value& values) {
   const auto has_path = [&](std::string_view path) { return has_any_path(values, {path}); };
-  const auto is_tempos_subchart = [](const yaml::Member& member) {
+  const auto is_tempo_subchart = [](const yaml::Member& member) {
     return installs_tempo(member.key) && has_tempo_values(member.value);
   };
   return helm::has_declaration(values) || helm::names_tokens_passwords(values) ||
          std::ranges::any_of(tempo_only_value_paths, has_path) ||
-         std::ranges::any_of(values.members, is_tempos_subchart);
+         std::ranges::any_of(values.members, is_tempo_subchart);
 }
 
 bool contains_tempo_values(const Value& value, Packing packing, Documents& documents) {
   if (!std::holds_alternative<std::string>(value.scalar)) return has_tempo_values(value);
-  const Documents::Parsed& inner = documents.inside(value, packing);
+  const Documents::Parsed& inner = documents.parse_embedded(value, packing);
   return inner && std::ranges::any_of(*inner, has_tempo_values);
 }
 
@@ -351,7 +381,8 @@ void set_chart_name(const std::string& name, ReleaseReference& release) {
 void add_references(const Object& object, Documents& documents, Declarations& declared) {
   const std::vector<Object> applications = expand_application_set(object, documents);
   if (applications.empty()) ReferenceReader(object, documents, declared).read();
-  for (const Object& one : applications) ReferenceReader(one, documents, declared).read();
+  for (const Object& application : applications)
+    ReferenceReader(application, documents, declared).read();
 }
 
 }  // namespace tempo_admission::discovery

@@ -18,35 +18,38 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// "http://tempo" is the address of a server, and "oci://registry/tempo" that of a chart.
-bool is_name_of_tempos_chart(std::string_view text) {
+// Excludes HTTP URLs: "http://tempo" is a server's address, while "oci://registry/tempo" is a
+// chart's.
+bool is_tempo_chart_name(std::string_view text) {
   return !text.starts_with("http") && installs_tempo(text);
 }
 
 // Whether any key or string in the value is the name of one of Tempo's charts.
-bool has_name_of_tempos_chart(const Value& value) {
+bool contains_tempo_chart_name(const Value& value) {
   const auto is_in_member = [](const Member& member) {
-    return is_name_of_tempos_chart(member.key) || has_name_of_tempos_chart(member.value);
+    return is_tempo_chart_name(member.key) || contains_tempo_chart_name(member.value);
   };
-  return is_name_of_tempos_chart(text_at(value, "")) ||
-         std::ranges::any_of(value.items, has_name_of_tempos_chart) ||
+  return is_tempo_chart_name(text_at(value, "")) ||
+         std::ranges::any_of(value.items, contains_tempo_chart_name) ||
          std::ranges::any_of(value.members, is_in_member);
 }
 
-// Only a plain path into the values is looked up. A loop or a helper may take any of them.
-bool may_give_tempos_chart(const std::string& expression, const Value& values) {
+// Returns whether a template expression may evaluate to the name of a Tempo chart. Only plain
+// `.Values` paths are looked up. Any other expression, such as a loop variable or a helper, could
+// yield any of the values.
+bool may_evaluate_to_tempo_chart(const std::string& expression, const Value& values) {
   static const RE2 path_in_values(R"(\.Values\.([\w.]+))", RE2::Latin1);
   re2::StringPiece rest(expression);
   bool has_path = false;
   for (std::string path; RE2::FindAndConsume(&rest, path_in_values, &path);) {
     has_path = true;
     const Value* value = find_path(values, path);
-    if (value != nullptr && has_name_of_tempos_chart(*value)) return true;
+    if (value != nullptr && contains_tempo_chart_name(*value)) return true;
   }
-  return !has_path && has_name_of_tempos_chart(values);
+  return !has_path && contains_tempo_chart_name(values);
 }
 
-bool may_print_release_of_tempo(std::string_view text, const Value& values) {
+bool may_render_tempo_release(std::string_view text, const Value& values) {
   static const RE2 release_kind(R"(kind\W{1,5}(HelmRelease|HelmChart|Application|OCIRepository))",
                                 RE2::Latin1);
   static const RE2 templated_chart(R"((?:[\s{,]chart: *|\burl: *["']?oci://)([^\n]*\{\{[^\n]*))",
@@ -55,10 +58,10 @@ bool may_print_release_of_tempo(std::string_view text, const Value& values) {
                                     RE2::Latin1);
   const re2::StringPiece whole(text.data(), text.size());
   if (!RE2::PartialMatch(whole, release_kind)) return false;
-  for (const RE2* place : {&templated_chart, &templated_source}) {
+  for (const RE2* expression_pattern : {&templated_chart, &templated_source}) {
     re2::StringPiece rest = whole;
-    for (std::string expression; RE2::FindAndConsume(&rest, *place, &expression);)
-      if (may_give_tempos_chart(expression, values)) return true;
+    for (std::string expression; RE2::FindAndConsume(&rest, *expression_pattern, &expression);)
+      if (may_evaluate_to_tempo_chart(expression, values)) return true;
   }
   return false;
 }
@@ -78,18 +81,21 @@ std::optional<std::string_view> find_chart_for_values(std::string_view file,
   return std::nullopt;
 }
 
-// Values that name Tempo's chart say "tempo", so they are among the files that were examined.
+// Searching only the examined files is enough, because values that mention Tempo's chart contain
+// the word "tempo".
 std::set<std::string> find_release_templates(const Repository& repository) {
   std::set<std::string> templates;
   for (const FileFacts& facts : repository.facts) {
     const auto chart = find_chart_for_values(facts.file, repository);
     if (!chart || facts.has_commands || name_of(facts.file) == "Chart.yaml") continue;
-    Documents once = repository.documents.with_empty_cache();
-    const Value& values = once.root_value_of(facts.file);
-    if (!has_name_of_tempos_chart(values)) continue;
-    for (const std::string_view name : repository.names.below(std::string(*chart) + "templates/")) {
+    Documents scratch_documents = repository.documents.with_empty_cache();
+    const Value& values = scratch_documents.root_value_of(facts.file);
+    if (!contains_tempo_chart_name(values)) continue;
+    for (const std::string_view name :
+         repository.names.with_prefix(std::string(*chart) + "templates/")) {
       const std::string file(name);
-      if (may_print_release_of_tempo(once.text(file).value_or(""), values)) templates.insert(file);
+      if (may_render_tempo_release(scratch_documents.text(file).value_or(""), values))
+        templates.insert(file);
     }
   }
   return templates;

@@ -1,5 +1,5 @@
-// Finds the templates of a user's chart that print a release of Tempo, where the name of Tempo's
-// chart is only in the values. Renders nothing.
+// Finds the templates of a user's chart that produce a Tempo release, when only the values mention
+// Tempo's chart. Does not render them.
 #pragma once
 
 #include <optional>
@@ -11,7 +11,8 @@
 
 namespace tempo_admission::discovery {
 
-// The directory of the chart that a file of values is for, by where the file is; nullopt if none.
+// Returns the directory of the chart that a values file belongs to, judging by the file's path, or
+// nullopt.
 [[nodiscard]] std::optional<std::string_view> find_chart_for_values(std::string_view file,
                                                                     const Repository& repository);
 

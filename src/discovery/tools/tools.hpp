@@ -1,5 +1,5 @@
-// For each tool, how it declares a release: one row. A key that a row does not know makes the
-// installation partial.
+// A table that describes how each deployment tool declares a Helm release. A key that the tool's
+// row does not list makes the installation partial.
 #pragma once
 
 #include <utility>
@@ -11,48 +11,50 @@
 
 namespace tempo_admission::discovery {
 
-// What a key of a release holds.
+// The kind of content under a key of a release.
 enum class KeyContent : std::uint8_t {
-  values,       // a mapping, the text of a file, or a list of mappings and names of files
-  patch,        // a mapping in which a null removes a key of the layers before it
-  files,        // the name of a file, or a list of them
-  chart_files,  // the same from the chart's directory, or from a repository: "$values/a.yaml"
+  values,       // a mapping, YAML in a string, or a list of mappings and file names
+  patch,        // a mapping in which a null removes a key from earlier layers
+  files,        // a file name, or a list of them
+  chart_files,  // files relative to the chart, or to a repository, as in "$values/a.yaml"
   objects,      // references to keys of ConfigMaps and Secrets
   parameters,   // --set: a list of names and values, or a mapping of any depth
-  strings,      // the same for --set-string
-  typed         // the same, with --set-string for each string but true, false and null
+  strings,      // like `parameters`, for --set-string
+  typed         // like `parameters`, but strings other than true, false and null stay strings
 };
 
-// What the tool fills in before Helm gets the values.
+// The placeholders that a tool substitutes before it passes the values to Helm.
 enum class Substitution : std::uint8_t {
   nothing,
   templates,   // "{{ }}" in the release itself
-  references,  // those, and "ref+" in all values
+  references,  // like `templates`, plus "ref+" in all values
   braces,      // "${ }" in all values
   environment  // "$NAME" in parameters
 };
 
 struct LayerKey {
   std::string_view path = {};
-  KeyContent holds = KeyContent::values;
-  std::string_view unless = {};  // a key that the tool reads instead
+  KeyContent key_content = KeyContent::values;
+  std::string_view superseded_by = {};  // if this key is present, the tool ignores `path`
 };
 
-// A row is for a mapping that is the `spec` of the kind `within`, or an item of the list `within`,
-// or that has one of the keys `marks`. The first such row counts.
+// Describes how one tool declares a release. A schema matches a mapping that is the `spec` of the
+// kind `parent`, is an item of the list `parent`, or has one of the `identifying_keys`. The first
+// matching schema is used.
 struct ReleaseSchema {
   Tool tool;
-  std::string_view within = {};
-  std::array<std::string_view, 4> marks = {};
+  std::string_view parent = {};
+  std::array<std::string_view, 4> identifying_keys = {};
   std::string_view chart;
   std::string_view version;
   std::string_view repository;
-  std::array<LayerKey, 4> layers = {};  // a later one wins
-  // The other keys that cannot change the values, as add_gaps_for_unknown_keys() takes them.
-  std::string_view harmless = {};
+  std::array<LayerKey, 4> layers = {};  // later layers override earlier ones
+  // Other keys that cannot change the values, in the format of add_gaps_for_unknown_keys().
+  std::string_view harmless_keys = {};
   Substitution substitution = Substitution::nothing;
-  // Paths from the top of the document, each of which changes the release if the word is below it.
-  std::array<std::pair<std::string_view, std::string_view>, 2> outer = {};
+  // Pairs of a path from the document's root and a word. If the word appears under that path, the
+  // setting there may change the release.
+  std::array<std::pair<std::string_view, std::string_view>, 2> outer_settings = {};
 };
 
 // clang-format off

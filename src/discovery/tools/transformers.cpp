@@ -1,5 +1,6 @@
-// Sources: api/internal/target/kusttarget_configplugin.go and api/types/selector.go of kustomize,
-// and pkg/labels of k8s.io/apimachinery. tests/e2e compares the results with kustomize.
+// Applies kustomize's generators and transformers. Sources:
+// api/internal/target/kusttarget_configplugin.go and api/types/selector.go of kustomize, and
+// pkg/labels of k8s.io/apimachinery. tests/e2e compares the results with the real kustomize.
 #include <re2/re2.h>
 
 #include <algorithm>
@@ -27,37 +28,40 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// An object goes by the name and namespace that it was written with, and by those that it has now.
-bool matches_either(const std::string& pattern, const std::string& first, const std::string& now) {
-  if (pattern.empty() || pattern == first || pattern == now) return true;
+// Returns whether the pattern matches the original or the current value. kustomize finds an object
+// by either its original or its current name and namespace.
+bool matches_either(const std::string& pattern, const std::string& original,
+                    const std::string& current) {
+  if (pattern.empty() || pattern == original || pattern == current) return true;
   if (pattern.find_first_of(".*|[(^$\\+?") == pattern.npos) return false;
   const RE2 expression(pattern, RE2::Quiet);
-  return RE2::FullMatch(first, expression) || RE2::FullMatch(now, expression);
+  return RE2::FullMatch(original, expression) || RE2::FullMatch(current, expression);
 }
 
 std::string current_name(const Object& object) {
   return object.origin.prefix + object.name + object.origin.suffix;
 }
 
-std::string or_default(const std::string& namespace_name) {
+std::string namespace_or_default(const std::string& namespace_name) {
   return namespace_name.empty() ? "default" : namespace_name;
 }
 
-// `selector` is "a=b,c!=d,e in (f,g),!h".
-bool meets(const std::string& selector, const Value* written,
-           const std::map<std::string, std::string>& added) {
+// Returns whether the labels satisfy a selector such as "a=b,c!=d,e in (f,g),!h". `added` holds
+// labels from kustomize, which override `manifest_labels`.
+bool matches_selector(const std::string& selector, const Value* manifest_labels,
+                      const std::map<std::string, std::string>& added) {
   static const RE2 requirement(
       R"(\s*(!?)([\w./-]+)\s*(==?|!=|in\b|notin\b|)\s*(\([^)]*\)|[\w.-]*)\s*,?)");
   re2::StringPiece rest(selector);
   for (std::string bang, key, sign, values;
        RE2::Consume(&rest, requirement, &bang, &key, &sign, &values);) {
     std::optional<std::string> value;
-    if (const Value* own = written ? find_member(*written, key) : nullptr)
-      value = text_at(*own, "");
+    if (const Value* label = manifest_labels ? find_member(*manifest_labels, key) : nullptr)
+      value = text_at(*label, "");
     if (const auto found = added.find(key); found != added.end()) value = found->second;
     std::ranges::replace_if(values, [](char c) { return c == '(' || c == ')' || c == ','; }, ' ');
-    const bool has = value && (sign.empty() || is_listed(*value, values));
-    if (has == is_one_of(bang + sign, {"!", "!=", "notin"})) return false;
+    const bool is_match = value && (sign.empty() || is_listed(*value, values));
+    if (is_match == is_one_of(bang + sign, {"!", "!=", "notin"})) return false;
   }
   return true;
 }
@@ -72,52 +76,57 @@ bool selects(const Value& target, const Object& object) {
          matches_either(text_at(target, "name"), object.name, current_name(object)) &&
          matches_either(text_at(target, "group"), group, group) &&
          matches_either(text_at(target, "version"), version, version) &&
-         matches_either(text_at(target, "namespace"), or_default(object.original_namespace),
-                        or_default(object.origin.place.namespace_name)) &&
-         meets(text_at(target, "labelSelector"), find_path(*object.tree, "metadata.labels"),
-               object.labels) &&
-         meets(text_at(target, "annotationSelector"),
-               find_path(*object.tree, "metadata.annotations"), {});
+         matches_either(text_at(target, "namespace"),
+                        namespace_or_default(object.original_namespace),
+                        namespace_or_default(object.origin.place.namespace_name)) &&
+         matches_selector(text_at(target, "labelSelector"),
+                          find_path(*object.tree, "metadata.labels"), object.labels) &&
+         matches_selector(text_at(target, "annotationSelector"),
+                          find_path(*object.tree, "metadata.annotations"), {});
 }
 
-// Whether a merge patch without a target has the object's kind, name and namespace.
-// kustomize fails where only one of the two has a namespace, so that is taken as meant.
-bool names(const Value& patch, const Object& object) {
+// Returns whether a merge patch without a `target` has the object's kind, name and namespace. If
+// only one of the two has a namespace, kustomize would fail, so they are assumed to match.
+bool patch_identifies(const Value& patch, const Object& object) {
   const auto namespace_name = text_at(patch, "metadata.namespace");
-  const std::string& now = object.origin.place.namespace_name;
+  const std::string& current_namespace = object.origin.place.namespace_name;
   return text_at(patch, "kind") == object.kind &&
          is_one_of(text_at(patch, "metadata.name"), {object.name, current_name(object)}) &&
-         (now.empty() || is_one_of(namespace_name, {"", object.original_namespace, now}));
+         (current_namespace.empty() ||
+          is_one_of(namespace_name, {"", object.original_namespace, current_namespace}));
 }
 
-// An overlay in another directory is where the installation is declared.
-void note_change(Object& object, const Place& place) {
+// Records a change by an overlay in another directory. That overlay then counts as the
+// installation's location.
+void record_overlay_change(Object& object, const Place& place) {
   if (directory_of(place.file) != directory_of(object.origin.place.file))
     object.origin.changed_at = place;
 }
 
-// Nothing here knows which objects a chart renders, so all that are not another chart's may be.
-void note_for_charts(std::string_view name, const Gap& gap, std::vector<Object>& objects) {
+// Adds the gap to each `helmCharts` placeholder that may render the object `name`. The charts'
+// output is unknown, so only a name that clearly belongs to another chart is ruled out.
+void add_gap_to_helm_charts(std::string_view name, const Gap& gap, std::vector<Object>& objects) {
   for (Object& object : objects) {
-    const auto is_others = [&](const Value& chart) {
+    const auto belongs_to_other_chart = [&](const Value& chart) {
       return !installs_tempo(text_at(chart, "name")) && !says_tempo(name) &&
              has_any_word(name, {text_at_or(chart, "releaseName", text_at(chart, "name"))});
     };
     if (object.kind != helm_charts_kind ||
-        std::ranges::any_of(items_at(*object.tree, helm_charts_kind), is_others))
+        std::ranges::any_of(items_at(*object.tree, helm_charts_kind), belongs_to_other_chart))
       continue;
     object.origin.gaps.push_back(gap);
-    note_change(object, gap.place);
+    record_overlay_change(object, gap.place);
   }
 }
 
-Gap change_of_chart(Place place) {
+Gap chart_change_gap(Place place) {
   return {std::move(place), "changes what the chart renders; check what kustomize build prints",
           GapKind::patch};
 }
 
-// An item of `images`: a mapping, or "NAME=NEW:TAG" of Argo CD.
-std::string changed_image(const std::string& image, const Value& change) {
+// Returns `image` after applying one item of `images`. The item is a mapping, or Argo CD's
+// "NAME=NEW:TAG".
+std::string apply_image_change(const std::string& image, const Value& change) {
   const auto text = text_at(change, "");
   const auto name =
       text_at_or(change, "name", std::string(image_name(text.substr(0, text.find('=')))));
@@ -133,100 +142,108 @@ std::string changed_image(const std::string& image, const Value& change) {
 class Transformer {
  public:
   Transformer(const Address& address, Repository& repository, std::vector<Object>& objects,
-              std::set<std::string>& used)
+              std::set<std::string>& used_files)
       : address_(address),
         repository_(repository),
         documents_(repository.documents),
         spec_(*documents_.find(address)),
         objects_(objects),
-        used_(used) {}
+        used_files_(used_files) {}
 
   void run() {
-    for (const char* list : {"patchesStrategicMerge", "patches"}) apply_list(list);
-    for (Object& object : objects_) rename(object);
-    apply_list("patchesJson6902");
+    for (const char* list : {"patchesStrategicMerge", "patches"}) apply_patch_list(list);
+    for (Object& object : objects_) apply_names_and_labels(object);
+    apply_patch_list("patchesJson6902");
     for (const Value& change : items_at(spec_, "replicas")) set_replicas(change);
     for (const Value& change : items_at(spec_, "images")) set_images(change);
     for (const Value& item : items_at(spec_, "replacements"))
-      note_replacement(item, documents_.place(item));
+      add_gaps_for_replacement(item, documents_.place(item));
   }
 
  private:
-  [[nodiscard]] std::string file_at(const std::string& path) const {
-    return repository_.names.from(directory_of(address_.file), path);
+  [[nodiscard]] std::string resolve_file(const std::string& path) const {
+    return repository_.names.resolve(directory_of(address_.file), path);
   }
 
-  void apply_list(const char* list) {
+  void apply_patch_list(const char* list) {
     std::size_t number = 0;
     for (const Value& item : items_at(spec_, list))
-      apply_item(item, address_.below(list).below(std::to_string(number++)));
+      apply_patch_item(item, address_.child(list).child(std::to_string(number++)));
     std::erase_if(objects_, [](const Object& object) { return is_null(*object.tree); });
   }
 
-  // The text of a patch that is written in the item; null if the item names a file.
-  static const Value* inline_text_of(const Value& item) {
+  // Returns the item's inline patch, or null if the item refers to a file.
+  static const Value* find_inline_patch(const Value& item) {
     if (item.kind != NodeKind::scalar) return find_member(item, "patch");
     return has_any_word(text_at(item, ""), {"\n", "{"}) ? &item : nullptr;
   }
 
-  // The text or the file of an item may have several patches, each in a document.
-  void apply_item(const Value& item, const Address& at) {
-    const Value* text = inline_text_of(item);
-    const auto file = file_at(text_at_or(item, "path", text_at(item, "")));
-    const Documents::Parsed& patches = text ? documents_.inside(*text) : documents_.parsed(file);
-    if (!patches) return apply(item, nullptr, {});
-    const Address of_text = text == &item ? at : at.below("patch");
+  // Applies an item of a patch list. Its inline text or file may hold several patches, one in each
+  // YAML document.
+  void apply_patch_item(const Value& item, const Address& address) {
+    const Value* text = find_inline_patch(item);
+    const auto file = resolve_file(text_at_or(item, "path", text_at(item, "")));
+    const Documents::Parsed& patches =
+        text ? documents_.parse_embedded(*text) : documents_.parsed(file);
+    if (!patches) return apply_to_targets(item, nullptr, {});
+    const Address text_address = text == &item ? address : address.child("patch");
     for (std::size_t i = 0; i < patches->size() && !is_null((*patches)[i]); ++i) {
-      const Address of_patch =
-          text ? of_text.below(std::to_string(i)) : Address{.file = file, .document = i};
-      apply(item, &(*patches)[i], of_patch);
+      const Address patch_address =
+          text ? text_address.child(std::to_string(i)) : Address{.file = file, .document = i};
+      apply_to_targets(item, &(*patches)[i], patch_address);
     }
   }
 
-  // Without a target, a patch names its object. One that cannot be read may be for any object.
-  static bool is_meant(const Object& object, const Value* target, const Value* patch) {
+  // Returns whether the patch applies to the object. Without a `target`, the patch's kind and name
+  // identify the object. An unreadable patch may apply to any object.
+  static bool is_patch_target(const Object& object, const Value* target, const Value* patch) {
     if (target != nullptr) return selects(*target, object);
-    return patch == nullptr || names(*patch, object);
+    return patch == nullptr || patch_identifies(*patch, object);
   }
 
-  // `patch` is null if it cannot be read.
-  void apply(const Value& item, const Value* patch, const Address& at) {
-    static const Value unread;
+  // Applies one patch to all the objects that it targets. `patch` is null if it cannot be read.
+  void apply_to_targets(const Value& item, const Value* patch, const Address& address) {
+    static const Value empty_patch;
     const Value* target = find_member(item, "target");
-    const Value& written = patch == nullptr ? unread : *patch;
+    const Value& patch_value = patch == nullptr ? empty_patch : *patch;
     const Place place = documents_.place(item);
-    const auto name = target ? text_at(*target, "name") : text_at(written, "metadata.name");
-    bool is_taken = false;
+    const auto name = target ? text_at(*target, "name") : text_at(patch_value, "metadata.name");
+    bool has_named_target = false;
     for (Object& object : objects_) {
       if (object.kind == helm_charts_kind) continue;
-      // A patch that selects none of the objects of its kind is not for a base elsewhere.
-      if (text_at(written, "kind") == object.kind) used_.insert(at.file);
-      if (!is_meant(object, target, patch)) continue;
-      is_taken |= object.name == name;
-      if (!name.empty()) note_change(object, place);
-      apply_to(object, patch, at, place);
+      // The patch file counts as used even if it selects none of the objects of its kind, so that
+      // it is not mistaken for a patch of a base elsewhere.
+      if (text_at(patch_value, "kind") == object.kind) used_files_.insert(address.file);
+      if (!is_patch_target(object, target, patch)) continue;
+      has_named_target |= object.name == name;
+      if (!name.empty()) record_overlay_change(object, place);
+      apply_to_object(object, patch, address, place);
     }
-    if (!is_taken && may_hit_chart(target, patch))
-      note_for_charts(name, change_of_chart(place), objects_);
+    if (!has_named_target && may_patch_chart_output(target, patch))
+      add_gap_to_helm_charts(name, chart_change_gap(place), objects_);
   }
 
-  static bool may_hit_chart(const Value* target, const Value* patch) {
+  static bool may_patch_chart_output(const Value* target, const Value* patch) {
     const auto kind = target ? text_at(*target, "kind") : patch ? text_at(*patch, "kind") : "";
-    const bool is_read = is_one_of(kind, {"", "ConfigMap", "Secret", "Deployment", "StatefulSet"});
-    return is_read && (patch == nullptr || may_change_tempo(*patch));
+    const bool is_relevant_kind =
+        is_one_of(kind, {"", "ConfigMap", "Secret", "Deployment", "StatefulSet"});
+    return is_relevant_kind && (patch == nullptr || may_change_tempo(*patch));
   }
 
-  void apply_to(Object& object, const Value* patch, const Address& at, const Place& place) {
-    const Value* patched = patch == nullptr ? nullptr : documents_.patched(*object.tree, *patch);
+  void apply_to_object(Object& object, const Value* patch, const Address& address,
+                       const Place& place) {
+    const Value* patched =
+        patch == nullptr ? nullptr : documents_.patched_value(*object.tree, *patch);
     if (patched == nullptr)
       return object.origin.gaps.push_back(
           {place, "this patch cannot be read or applied; check what kustomize build prints",
            GapKind::patch});
-    used_.insert(at.file);
+    used_files_.insert(address.file);
     object.tree = patched;
-    object.address.steps.push_back({{}, std::make_shared<const Address>(at)});
-    if (patch->kind == NodeKind::mapping) object.manifests.push_back({patch, at, at.steps.empty()});
-    // The patch wins over the labels that a generator has given.
+    object.address.steps.push_back({{}, std::make_shared<const Address>(address)});
+    if (patch->kind == NodeKind::mapping)
+      object.manifests.push_back({patch, address, address.steps.empty()});
+    // The patch overrides the labels from a generator.
     if (!object.generated.empty())
       for (const Member& label : members_at(*patch, "metadata.labels"))
         object.labels.erase(label.key);
@@ -234,12 +251,12 @@ class Transformer {
       entry.is_replaced |=
           std::ranges::count(members_at(*patch, "data"), entry.key, &Member::key) > 0 ||
           (patch->kind == NodeKind::sequence && mentions(*patch, {"/data/" + entry.key}));
-    // Only the files that tempo-operator makes of a resource as it is written are judged.
+    // An operator resource is checked as it appears in its manifest, so a patch to it leaves a gap.
     if (object.kind.starts_with("Tempo"))
       object.origin.gaps.push_back(unfollowed_key_gap(place, "patches"));
   }
 
-  void rename(Object& object) const {
+  void apply_names_and_labels(Object& object) const {
     Origin& origin = object.origin;
     origin.place.namespace_name = text_at_or(
         spec_, "namespace", text_at_or(spec_, "targetNamespace", origin.place.namespace_name));
@@ -252,17 +269,17 @@ class Transformer {
     for (const Value& item : items_at(spec_, "labels")) add(members_at(item, "pairs"));
   }
 
-  Value made(const std::string& text, const Value& cause) {
+  Value parse_generated_value(const std::string& text, const Value& cause) {
     return documents_.texts().read_made(text, documents_.position(cause));
   }
 
   void set_replicas(const Value& change) {
-    const Value& patch = documents_.keep(
-        made("{spec: {replicas: " + quote_for_yaml(text_at(change, "count")) + "}}", change));
+    const Value& patch = documents_.keep_alive(parse_generated_value(
+        "{spec: {replicas: " + quote_for_yaml(text_at(change, "count")) + "}}", change));
     for (Object& object : objects_)
       if (object.name == text_at(change, "name") &&
           is_listed(object.kind, "Deployment StatefulSet"))
-        object.tree = documents_.patched(*object.tree, patch);
+        object.tree = documents_.patched_value(*object.tree, patch);
   }
 
   // Returns whether an image has changed.
@@ -272,8 +289,8 @@ class Transformer {
     for (Member& member : value.members) {
       has_changed |= set_images_in(member.value, change);
       const auto old = member.key == "image" ? text_at(member.value, "") : "";
-      if (old.empty() || changed_image(old, change) == old) continue;
-      member.value = made(quote_for_yaml(changed_image(old, change)), change);
+      if (old.empty() || apply_image_change(old, change) == old) continue;
+      member.value = parse_generated_value(quote_for_yaml(apply_image_change(old, change)), change);
       has_changed = true;
     }
     return has_changed;
@@ -281,34 +298,36 @@ class Transformer {
 
   void set_images(const Value& change) {
     const Place place = documents_.place(change);
-    if (mentions(change, {"tempo"})) note_for_charts("tempo", change_of_chart(place), objects_);
+    if (mentions(change, {"tempo"}))
+      add_gap_to_helm_charts("tempo", chart_change_gap(place), objects_);
     for (Object& object : objects_) {
       if (!is_listed(object.kind,
                      "Deployment StatefulSet DaemonSet ReplicaSet Pod Job CronJob Rollout"))
         continue;
       Value tree = *object.tree;
       if (!set_images_in(tree, change)) continue;
-      object.tree = &documents_.keep(std::move(tree));
-      note_change(object, place);
+      object.tree = &documents_.keep_alive(std::move(tree));
+      record_overlay_change(object, place);
     }
   }
 
-  // `replacement` is one, a list of them, or names a file that has either.
-  void note_replacement(const Value& replacement, const Place& place) {
+  // Adds a gap to each object that a replacement may change. `replacement` is a single replacement,
+  // a list of them, or a reference to a file that holds either.
+  void add_gaps_for_replacement(const Value& replacement, const Place& place) {
     const auto path = text_at(replacement, "path");
-    const Value* in_file = path.empty() ? nullptr : documents_.find({file_at(path)});
-    const Value& written = in_file == nullptr ? replacement : *in_file;
-    for (const Value& item : written.items)
-      if (find_member(item, "path") == nullptr) note_replacement(item, place);
+    const Value* in_file = path.empty() ? nullptr : documents_.find({resolve_file(path)});
+    const Value& definition = in_file == nullptr ? replacement : *in_file;
+    for (const Value& item : definition.items)
+      if (find_member(item, "path") == nullptr) add_gaps_for_replacement(item, place);
     for (Object& object : objects_) {
-      const auto is_hit = [&](const Value& target) {
+      const auto is_selected = [&](const Value& target) {
         const Value* select = find_member(target, "select");
         return select == nullptr ||
-               (object.kind == helm_charts_kind ? may_hit_chart(select, nullptr)
+               (object.kind == helm_charts_kind ? may_patch_chart_output(select, nullptr)
                                                 : selects(*select, object));
       };
       if ((!path.empty() && in_file == nullptr) ||
-          std::ranges::any_of(items_at(written, "targets"), is_hit))
+          std::ranges::any_of(items_at(definition, "targets"), is_selected))
         object.origin.gaps.push_back(unfollowed_key_gap(place, "replacements", GapKind::patch));
     }
   }
@@ -318,36 +337,39 @@ class Transformer {
   Documents& documents_;
   const Value& spec_;
   std::vector<Object>& objects_;
-  std::set<std::string>& used_;
+  std::set<std::string>& used_files_;
 };
 
 }  // namespace
 
 void apply_generators(const Value& kustomization, Documents& documents,
                       std::vector<Object>& objects) {
-  for (auto& [made, behavior] : read_generators(kustomization, documents)) {
-    const auto base = std::ranges::find_if(objects, [&one = made](const Object& object) {
-      return object.kind == one.kind && is_one_of(one.name, {object.name, current_name(object)});
-    });
+  for (auto& [generated, behavior] : read_generators(kustomization, documents)) {
+    const auto base =
+        std::ranges::find_if(objects, [&new_object = generated](const Object& object) {
+          return object.kind == new_object.kind &&
+                 is_one_of(new_object.name, {object.name, current_name(object)});
+        });
     const bool changes = is_listed(behavior, "merge replace");
     if (!changes || base == objects.end()) {
-      if (changes) note_for_charts(made.name, change_of_chart(made.origin.place), objects);
-      objects.push_back(std::move(made));
+      if (changes)
+        add_gap_to_helm_charts(generated.name, chart_change_gap(generated.origin.place), objects);
+      objects.push_back(std::move(generated));
       continue;
     }
-    note_change(*base, made.origin.place);
-    append(base->origin.gaps, made.origin.gaps);
-    if (behavior == "replace") base->tree = made.tree;
+    record_overlay_change(*base, generated.origin.place);
+    append(base->origin.gaps, generated.origin.gaps);
+    if (behavior == "replace") base->tree = generated.tree;
     for (Entry& entry : base->generated) entry.is_replaced |= behavior == "replace";
-    for (const auto& [label, value] : made.labels) base->labels[label] = value;
-    append(made.generated, base->generated);
-    base->generated = std::move(made.generated);
+    for (const auto& [label, value] : generated.labels) base->labels[label] = value;
+    append(generated.generated, base->generated);
+    base->generated = std::move(generated.generated);
   }
 }
 
 void apply_transformers(const Address& address, Repository& repository,
-                        std::vector<Object>& objects, std::set<std::string>& used) {
-  if (!objects.empty()) Transformer(address, repository, objects, used).run();
+                        std::vector<Object>& objects, std::set<std::string>& used_files) {
+  if (!objects.empty()) Transformer(address, repository, objects, used_files).run();
 }
 
 }  // namespace tempo_admission::discovery
