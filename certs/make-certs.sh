@@ -12,7 +12,7 @@ usage: make-certs.sh dev [DIR]
          a new serving certificate from the CA that DIR has
        make-certs.sh rotate DIR add-ca | swap-leaf | drop-ca
          a new CA without a failed request: run the three in this order, apply DIR after each one,
-         and wait a minute before the next (docs/kustomize.md says for what)
+         and wait a minute before the next (see docs/certificates.md#rotate-the-ca)
        make-certs.sh client DIR [--name NAME] [--days N] [--ca-days N]
          a CA and a client certificate for the API server, to be checked with --client-ca
        make-certs.sh status DIR

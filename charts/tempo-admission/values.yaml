@@ -92,7 +92,7 @@ objectSelector: {}
 webhookAnnotations: {}
 
 certificates:
-  # -- Who makes the serving certificate: `helm`, `cert-manager`, `secret` (you) or `openshift` (its service CA). Argo CD and
+  # -- Who issues [the serving certificate](../../docs/certificates.md): `helm`, `cert-manager`, `secret` (you) or `openshift` (its service CA). Argo CD and
   # `helm template` cannot use `helm`
   source: helm
   helm:
@@ -102,7 +102,7 @@ certificates:
   certManager:
     # -- An Issuer or ClusterIssuer to use, such as `{kind: ClusterIssuer, name: my-ca}`, instead of a CA of its own
     issuerRef: {}
-    # -- Common name of the serving certificate, for [an issuer that demands one](#an-issuer-of-your-own); 64 bytes at most
+    # -- Common name of the serving certificate, for [an issuer that demands one](../../docs/certificates.md#custom-issuers); 64 bytes at most
     commonName: ""
     # -- How long the serving certificate lasts
     duration: 2160h

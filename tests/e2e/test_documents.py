@@ -25,11 +25,12 @@ from harness.release import INSTALLED
 from harness.tools import DOCUMENTS
 
 TROUBLESHOOTING, CHART_PAGE = sections("troubleshooting.md"), sections("../charts/tempo-admission/README.md")
-PAGES = [INSTALL, OPERATE, KUSTOMIZE, TROUBLESHOOTING, CHART_PAGE,
+CERTIFICATES = sections("certificates.md")
+PAGES = [INSTALL, OPERATE, KUSTOMIZE, CERTIFICATES, TROUBLESHOOTING, CHART_PAGE,
          *map(sections, ("audit-mode.md", "annotating-services.md", "validating-tenants.md"))]
 FOLDER = "my-tempo-admission"
 TYPED = {"1. Build the image", "2. Write your first policy", "3. Install in audit mode", "4. Enforce", "5. Go back or uninstall",
-         "A certificate of your own", "Start the pods", "Add your policy", "Apply each change", "Renew the certificate",
+         "Create a certificate", "Start the pods", "Add your policy", "Apply each change", "Renew the certificate",
          "Changing the policy", "A policy of your own", "Is the webhook called?", "If the webhook is down"}
 TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}
 TYPED_IN_TUTORIAL = {"Try it", "Annotate existing Services", "Why was my Service not patched?", "What the built-in rules refuse",
@@ -142,7 +143,7 @@ def apply_enforce(cluster, reader, installation):
 
 
 def renew_the_certificate(cluster, reader, installation):
-    status, renew = shell_blocks(KUSTOMIZE["Renew the certificate"])
+    status, renew = shell_blocks(CERTIFICATES["Renew the certificate"])
     assert "bundle: 1 CA" in reader.type(status)
     serial = reader.type(f"openssl x509 -noout -serial -in {FOLDER}/certificates/tls.crt")
     reader.type(renew)
@@ -151,7 +152,7 @@ def renew_the_certificate(cluster, reader, installation):
 
 
 def rotate_the_ca_in_the_order_of_the_table(cluster, reader, installation):
-    steps = re.findall(r"`(certs/make-certs\.sh rotate \S+ \S+)`", KUSTOMIZE["Renew the certificate"])
+    steps = re.findall(r"`(certs/make-certs\.sh rotate \S+ \S+)`", CERTIFICATES["Rotate the CA"])
     assert [step.split()[-1] for step in steps] == ["add-ca", "swap-leaf", "drop-ca"]
     for step in steps:
         reader.type(step.replace("DIR", f"{FOLDER}/certificates"))
@@ -212,6 +213,7 @@ def remove_everything(cluster, reader, installation):
 
 
 def test_pages_name_only_files_that_exist():
-    for page in ("install.md", "kustomize.md", "operations.md", "troubleshooting.md", "emergencies.md", "production.md"):
+    for page in ("install.md", "kustomize.md", "operations.md", "troubleshooting.md", "emergencies.md", "production.md",
+                 "certificates.md"):
         for word in re.findall(r"\b(?:manifests|certs|charts)/[\w./-]+\w", (DOCUMENTS / page).read_text()):
             assert (DOCUMENTS.parent / word).exists(), f"{page} names {word}"

@@ -91,7 +91,7 @@ def apply_folder(reader, installation):
 
 
 def install_with_kustomize(reader, installation):
-    for heading in ("A certificate of your own", "Start the pods", "Add your policy"):
+    for heading in ("Create a certificate", "Start the pods", "Add your policy"):
         reader.type(in_own_namespace(*shell_blocks(KUSTOMIZE[heading]), installation))
     apply_folder(reader, installation)
     installation.run_pods()
