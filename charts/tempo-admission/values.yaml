@@ -15,7 +15,7 @@ readConfigMaps:
   # -- [Let the webhook read](README.md#let-it-read-configmaps) the ConfigMaps that a workload mounts, so that it can
   # refuse a Tempo that would not start. Grants `get` on ConfigMaps in all namespaces
   enabled: false
-  # -- The NetworkPolicy's egress rules for reaching the API server; empty: the ports 443, 6443 and 8443 of any address
+  # -- The NetworkPolicy's [egress rules for reaching the API server](../../docs/production.md#outgoing-connections); empty: the ports 443, 6443 and 8443 of any address
   egress: []
 events:
   # -- Record an Event for each write that is refused or would be. Grants `create` on Events in all namespaces, and opens
@@ -161,7 +161,7 @@ service:
 
 # -- Number of worker threads; one for each processor that the pod may use is enough
 workers: 2
-# -- Resources of the container. The memory limit is above [the stated ceiling](../../docs/limits.md#memory); [performance.md](../../docs/performance.md) has the usual figure
+# -- Resources of the container. See [Sizing](../../docs/production.md#sizing)
 resources:
   requests: {cpu: 100m, memory: 32Mi}
   limits: {cpu: "1", memory: 640Mi}
@@ -176,7 +176,7 @@ extraVolumeMounts: []
 
 # -- Annotations for the pods
 podAnnotations: {}
-# -- Labels for the pods. These and the annotations can [put them into a service mesh](#service-meshes)
+# -- Labels for the pods. These and the annotations can [put them into a service mesh](../../docs/production.md#service-meshes)
 podLabels: {}
 # -- Fields that replace those of the pods' security context, such as `{runAsUser: 1000}`; `null` removes one. By default it has
 # `runAsNonRoot`, the seccomp profile `RuntimeDefault`, and except on OpenShift 65532 as user, group and `fsGroup`

@@ -1,4 +1,4 @@
-"""The quota that the chart's page asks for, and the permissions that SECURITY.md lists, are those of the rendered chart."""
+"""The quota that docs/production.md asks for, and the permissions that SECURITY.md lists, are those of the rendered chart."""
 
 import json
 import math
@@ -11,7 +11,7 @@ from harness.documented import sections, yaml_blocks
 from harness.release import CHART
 from harness.tools import REPOSITORY
 
-REQUIREMENTS = sections("../charts/tempo-admission/README.md")["Requirements"]
+REQUIREMENTS = sections("production.md")["Resource quotas"]
 UNITS = {"": 1000, "m": 1, "Mi": 1000 * 2**20}
 
 

@@ -140,6 +140,6 @@ def test_argo_cd_and_flux_ignore_autopilots_expression_and_nothing_else_of_the_s
 
 
 def test_the_pages_values_for_an_api_server_with_a_name_open_dns(cluster, tmp_path):
-    section = sections("../charts/tempo-admission/README.md")["Let it read ConfigMaps"]
+    section = sections("production.md")["Outgoing connections"]
     (tmp_path / "values.yaml").write_text(re.findall(r"(?s)```yaml\n(.*?)```", section)[-1])
     assert may_use_dns(rendered(cluster, "NetworkPolicy", tmp_path / "values.yaml"))

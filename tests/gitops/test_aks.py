@@ -37,7 +37,7 @@ def test_the_way_back_to_audit_is_open(cluster, release):
 
 
 def test_a_release_that_the_enforcer_has_changed_needs_the_documented_flag_once(cluster, release):
-    flag, = set(re.findall(r"`(--force[a-z-]*)`", sections("managed-clusters.md")["Platforms that need a step"]))
+    flag, = set(re.findall(r"`(--force[a-z-]*)`", sections("production.md")["AKS"]))
     release.upgrade("--install", *ENFORCE, "--set-json", 'webhookAnnotations={"admissions.enforcer/disabled": ""}')
     act_as_enforcer(cluster)
     with pytest.raises(AssertionError, match='conflicts with "admissionsenforcer"'):

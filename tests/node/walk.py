@@ -111,11 +111,11 @@ def upgrade_with(page, heading, more_values=""):
 
 
 def requirements():
-    return sections("charts/tempo-admission/README.md")["Requirements"]
+    return sections("docs/production.md")["Resource quotas"]
 
 
 def set_quota(column):
-    """Gives the webhook's namespace exactly the quota in that column of the chart's requirements."""
+    """Gives the webhook's namespace exactly the quota in that column of the manual's table."""
     heading, _, *rows = ([cell.strip("` ") for cell in row.split("|")] for row in re.findall(r"(?m)^ *\|(.*)\|$", requirements()))
     totals = ",".join(f"{row[0]}={row[heading.index(column)]}" for row in rows)
     typed(f"kubectl -n tempo-admission create quota documented --hard {totals} --dry-run=client -o yaml | kubectl apply -f -\n")
