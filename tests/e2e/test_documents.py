@@ -206,7 +206,7 @@ def turn_it_off(cluster, reader, installation):
 
 def remove_everything(cluster, reader, installation):
     command = f"kubectl delete -k {FOLDER} --ignore-not-found"
-    assert f"`{command}`" in KUSTOMIZE["Apply each change"]
+    assert f"`{command}`" in sections("recipes/remove-what-is-left.md")["1. Remove the webhook"]
     reader.type(f"{command} --wait=false")  # a namespace is removed when its controller has emptied it
     assert cluster.api.get("Deployment", NAMESPACE, NAME).code == 404
     cluster.finalize_namespace(NAMESPACE)

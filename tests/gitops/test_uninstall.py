@@ -50,9 +50,9 @@ def test_uninstalling_as_the_page_says_leaves_nothing(whole_cluster, folder, req
                     f"--set scan.enabled=true,scan.reports=true --set-json 'policy.services={json.dumps([RULE])}' --wait")
         installation.run_pods()
         use(cluster, installation, namespace)
-        reader.type(TURN_OFF)
-        reader.type(HELM_UNINSTALL)
-        *clean_up, delete_namespace = shell_blocks((DOCUMENTS / "recipes/remove-what-is-left.md").read_text())
+        uninstall, *clean_up, delete_namespace = shell_blocks((DOCUMENTS / "recipes/remove-what-is-left.md").read_text())
+        assert uninstall.splitlines() == [TURN_OFF, HELM_UNINSTALL]
+        reader.type(uninstall)
         for _ in range(2):  # The second time, there is nothing to remove.
             for block in clean_up:
                 reader.type(block)
