@@ -58,7 +58,7 @@ std::vector<kube::FieldManager> pod_annotation_writers(const kube::Object& workl
 const kube::FieldManager* find_same_client(const std::vector<kube::FieldManager>& writers,
                                            const kube::FieldManager& client) {
   for (const kube::FieldManager& writer : writers)
-    if (writer.is(client)) return &writer;
+    if (writer.is_same_manager(client)) return &writer;
   return nullptr;
 }
 

@@ -17,7 +17,7 @@ struct RenderedRelease {
   const Installation& installation;
   const helm::ReleaseValues& values;
   std::span<const Gap> values_gaps;
-  const helm::TenantFiles& made;
+  const helm::TenantFiles& rendered_files;
 };
 
 // Returns the release's exposed Services, completed from the Services and the tempo.yaml that its

@@ -248,7 +248,7 @@ void ValuesResolver::apply_chart(const Installation& installation, bool shares_f
         discovery::find_release_services({.installation = installation,
                                           .values = values,
                                           .values_gaps = merged.gaps,
-                                          .made = generated},
+                                          .rendered_files = generated},
                                          parsed_.documents);
   if (!installation.is_rendered && !generated.configs.empty())
     report_unchecked_service_annotations(values.merged);

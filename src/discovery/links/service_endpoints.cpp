@@ -137,7 +137,7 @@ std::vector<ServiceEndpoint> possible_endpoints(const ServiceEndpoint& endpoint)
 // Returns the rendered tempo.yaml, or null unless the chart's release and all of its output are
 // known.
 const helm::TenantFile* find_known_config(const RenderedRelease& release) {
-  const helm::TenantFiles& rendered_files = release.made;
+  const helm::TenantFiles& rendered_files = release.rendered_files;
   const auto is_variable = [](const Gap& gap) { return gap.kind == GapKind::variable; };
   if (release.installation.tool == Tool::values || !rendered_files.unread.empty() ||
       rendered_files.configs.empty() || !std::ranges::all_of(release.values_gaps, is_variable))

@@ -59,8 +59,8 @@ bool is_legacy_enabled_by_setup(const ConfigMapUnderRule& config_map) {
 // Returns whether to assume that enable_legacy_overrides is on, because the neighbour's new
 // tempo.yaml may not be stored yet: Helm creates the overrides first, and a dry run stores nothing.
 bool may_assume_legacy_setting(const Neighbour& neighbour, const kube::AdmissionRequest& request) {
-  // The assumption is made only under `strictUpdates`, because the review of the workload must
-  // later catch a wrong one.
+  // The assumption is made only under `strictUpdates`. The review of the workload later catches a
+  // wrong assumption, unless the policy has `workloadMode: off`.
   if (!neighbour.is_guarded) return false;
   const bool is_created_first =
       request.operation == kube::Operation::create && neighbour.stored.is_absent();
