@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Runs the linters; every finding is an error. BUILD_DIR has compile_commands.json.
 # Usage: scripts/lint.sh BUILD_DIR [--full | --changed | --shipped | --all]
-#   without an option  clang-format, shellcheck and actionlint on all files; clang-tidy, ruff and mypy on those
-#                      that scripts/lint-spared.txt does not list. clang-tidy skips a file that has passed on this machine
+#   without an option  clang-format, shellcheck and actionlint on all files; clang-tidy, the check for vague names, ruff and
+#                      mypy on those that scripts/lint-spared.txt does not list. The first two skip a file that has passed here
 #   --full             the same, but it first forgets what has passed, because a header can break a file that has not changed
 #   --changed          the same, but clang-tidy on what differs from HEAD and on the sources that include such a header
 #   --shipped          only clang-tidy, on all of src/
@@ -16,6 +16,7 @@ readonly stamp_folder=${XDG_CACHE_HOME:-$HOME/.cache}/tempo-admission/clang-tidy
 status=0
 
 main() {
+    if [[ $scope == --full ]]; then rm -rf "$stamp_folder"; fi
     if [[ $scope == --new || $scope == --full || $scope == --changed ]]; then
         new=$(scripts/new-files.sh scripts/lint-spared.txt)
         step clang-format "$(files '*.cpp' '*.hpp')" clang-format-19 --dry-run -Werror
@@ -24,8 +25,9 @@ main() {
         step ruff "$(grep '\.py$' <<<"$new")" .venv/bin/ruff check --quiet --no-cache
         step mypy "$(grep '\.py$' <<<"$new" | grep -v '^tests/')" \
             .venv/bin/mypy --strict --follow-imports=silent --no-error-summary --cache-dir="$build_dir/mypy"
+        step "vague names" "$(grep -E '^(src|include)/.*\.[ch]pp$' <<<"$new")" \
+            .venv/bin/python scripts/vague_names.py --stamps="$stamp_folder" "$build_dir"
     fi
-    if [[ $scope == --full ]]; then rm -rf "$stamp_folder"; fi
     case $scope in
         # A new header is checked as a file of its own, so that the old headers it includes need not be.
         --new | --full) tidy "$(grep -E '\.[ch]pp$' <<<"$new")" --more-checks=misc-include-cleaner --stamps="$stamp_folder" ;;

@@ -78,8 +78,9 @@ def header_batches(targets: list[Batch], files: list[Path]) -> Iterator[Batch]:
         if file.suffix == ".hpp" and (library := library_of(file)):
             headers_by_library[library].append(file)
     for library, headers in headers_by_library.items():
-        if first_target := next((target for target in targets if library in map(library_of, target.files)), None):
-            yield Batch(first_target.flags, headers)
+        library_targets = [target for target in targets if any(library_of(source) == library for source in target.files)]
+        if library_targets:
+            yield Batch(library_targets[0].flags, headers)
 
 
 @dataclass
@@ -126,7 +127,7 @@ def run_clang_tidy(*arguments: str) -> subprocess.CompletedProcess[str]:
 
 
 def missing_stamps(folder: Path, configuration: bytes, files: list[Path]) -> dict[Path, Path]:
-    """Names the stamp of each file that has none. That happens before the run, so an edit during it is not marked as clean."""
+    """Returns the path of each stamp that is missing. Call it before the run, so that an edit during the run is not marked as clean."""
     folder.mkdir(parents=True, exist_ok=True)
     for stamp in folder.iterdir():
         if stamp.stat().st_mtime < time.time() - STAMP_LIFETIME_SECONDS:
@@ -141,6 +142,10 @@ def missing_stamps(folder: Path, configuration: bytes, files: list[Path]) -> dic
     return missing
 
 
+def job_count() -> int:
+    return int(os.environ.get("JOBS") or len(os.sched_getaffinity(0)))
+
+
 def lint(linter: Linter, files: list[Path], stamps: dict[Path, Path]) -> bool:
     def passes(file: Path) -> bool:
         has_passed = linter.passes(file, ["-*", *SINGLE_FILE_CHECKS] if file in clean_in_batch else [])
@@ -151,7 +156,7 @@ def lint(linter: Linter, files: list[Path], stamps: dict[Path, Path]) -> bool:
     targets = targets_in(linter.build_dir)
     batches = [batch for batch in (*source_batches(targets, files), *header_batches(targets, files)) if len(batch.files) > 1]
     Path("build").mkdir(exist_ok=True)
-    with ThreadPoolExecutor(int(os.environ.get("JOBS") or len(os.sched_getaffinity(0)))) as pool:
+    with ThreadPoolExecutor(job_count()) as pool:
         clean_in_batch = {file for clean in pool.map(linter.clean_files_of, batches) for file in clean}
         verdicts = list(pool.map(passes, files))
     return all(verdicts)

@@ -1,4 +1,4 @@
-"""scripts/tidy.py with the real clang-tidy: neither a batch nor a stamp hides a finding. `make lint` runs this."""
+"""The C++ linters with the real clang-tidy and clang-query: neither a batch nor a stamp hides a finding. `make lint` runs this."""
 
 import json
 import re
@@ -173,12 +173,12 @@ class Stamps(InProject):
             self.assertEqual(set(self.FILES), self.linted(self.FILES, self.STAMPED))
 
 
-class FullLint(InProject):
+class InRepository(InProject):
     """Runs scripts/lint.sh, which owns the folder of stamps. Git sees only src/, so the other linters have no files."""
 
     def setUp(self):
         super().setUp()
-        for script in ("scripts/lint.sh", "scripts/new-files.sh", "scripts/tidy.py"):
+        for script in ("scripts/lint.sh", "scripts/new-files.sh", "scripts/tidy.py", "scripts/vague_names.py"):
             self.write(script, (ROOT / script).read_text())
         self.write("scripts/lint-spared.txt", "")
         self.write(".venv/bin/python", f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')
@@ -187,10 +187,15 @@ class FullLint(InProject):
         self.call("git", "init")
         self.write_sources({"src/a/b.hpp": "int answer();", "src/a/b.cpp": '#include "b.hpp"\nint f() { return answer(); }'})
 
-    def lint_passes(self, *options):
+    def lint(self, *options):
         self.write("runs", "")
-        return self.call("env", f"HOME={self.folder}", "scripts/lint.sh", "build", *options).returncode == 0
+        return self.call("env", f"HOME={self.folder}", "scripts/lint.sh", "build", *options)
 
+    def lint_passes(self, *options):
+        return self.lint(*options).returncode == 0
+
+
+class FullLint(InRepository):
     def test_the_next_lint_repeats_nothing(self):
         self.assertTrue(self.lint_passes("--full"))
         self.assertTrue(self.lint_passes())
@@ -201,6 +206,38 @@ class FullLint(InProject):
         self.write("src/a/b.hpp", "int renamed();")
         self.assertFalse(self.lint_passes("--full"))
         self.assertFalse(self.lint_passes())
+
+
+class VagueNames(InRepository):
+    FAULTS = ("inline int local() { const int one = 1; return one; }",
+              "int parameter(int what);",
+              "inline int loop(const int (&numbers)[2]) { for (const int made : numbers) return made; return 0; }",
+              "inline auto lambda() { return [](auto said) { return said; }; }",
+              "inline int binding(const int (&pair)[2]) { const auto& [told, other] = pair; return told + other; }",
+              "inline auto capture() { return [one = 1] { return one; }; }",
+              "template <class T> T unused_template(T one) { return one; }")
+
+    def reported_lines(self):
+        done = self.lint()
+        lines = re.findall(r"(?m)^(\S+:\d+):\d+: error: vague variable name", done.stdout)
+        self.assertEqual(int(bool(lines)), done.returncode, done.stdout + done.stderr)
+        return lines
+
+    def test_each_planted_name_fails_every_run(self):
+        for name in ("src/a/c.cpp", "src/a/c.hpp"):
+            self.write_sources({"src/a/c.cpp": "", name: "\n".join(self.FAULTS)})
+            for _ in range(2):
+                self.assertEqual([f"{name}:{line}" for line, _ in enumerate(self.FAULTS, 1)], self.reported_lines())
+
+    def test_a_spared_file_a_data_member_and_the_result_of_a_search_pass(self):
+        self.write("scripts/lint-spared.txt", "src/a/old.hpp\n")
+        self.write_sources({"src/a/old.hpp": "struct Finding { int what; };\nint search(int one);",
+                            "src/a/c.cpp": '#include "old.hpp"\nint g(Finding f) { const int found = search(f.what); return found; }'})
+        self.assertEqual([], self.reported_lines())
+
+    def test_a_source_that_does_not_compile_is_not_taken_for_clean(self):
+        self.write_sources({"src/a/c.cpp": '#include "missing.hpp"'})
+        self.assertIn("lint: vague names: NOT clean", self.lint().stdout)
 
 
 if __name__ == "__main__":
