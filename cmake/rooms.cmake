@@ -3,7 +3,8 @@
 #   add_room_test(yaml SOURCES document_test.cpp)
 
 # Without optimization, more than half of a source's compile time is the standard library's headers. The objects are the
-# same bytes without this. The presets ci and lint do without, so that a missing #include is an error.
+# same bytes without this. A precompiled header hides a missing #include, and so does a batch. The presets lint and
+# dev-strict use neither.
 if(TEMPO_ADMISSION_PCH AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   set(standard_headers <algorithm> <array> <charconv> <chrono> <cmath> <cstdint> <cstring> <functional> <map> <memory>
                        <optional> <set> <span> <string> <string_view> <tl/expected.hpp> <unordered_map> <unordered_set>
