@@ -3,7 +3,7 @@
 # -- The most severe mode that any rule may use. `audit`: nothing is changed or refused, only reported; `warn`: the same, and
 # whoever writes the object is warned; `enforce`: Services are patched, and bad objects refused; `"off"`: nothing is checked
 mode: audit
-# -- What the API server does with tenant ConfigMaps while no pod answers: `Ignore` lets them pass, `Fail` refuses them.
+# -- What the API server does with tenant ConfigMaps [while no pod answers](../../docs/enforcing.md#while-the-webhook-is-down): `Ignore` lets them pass, `Fail` refuses them.
 # With the `recommended` preset, the same holds for `tempo.yaml`. Services always pass
 failurePolicy: Ignore
 # -- With `failurePolicy: Fail`, also refuse a new workload of Tempo or a new checksum of its `tempo.yaml` while no pod answers, so that

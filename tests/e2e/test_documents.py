@@ -198,7 +198,7 @@ def apply_audit_again(cluster, reader, installation):
 
 
 def turn_it_off(cluster, reader, installation):
-    out, = shell_blocks(sections("emergencies.md")["The webhook is down"])
+    out, = shell_blocks(sections("emergencies.md")["Disable the webhook"])
     assert out.strip() == TURN_OFF and shell_blocks(OPERATE["If the webhook is down"]) == [out]
     reader.type(out)
     assert all(cluster.api.get(kind, None, NAME).code == 404 for kind in CONFIGURATIONS)

@@ -196,7 +196,7 @@ def failure_policies(cluster):
 
 @pytest.mark.parametrize("repair", ["", REPAIR], ids=["without an upgrade", "repaired with Ignore"])
 def test_the_webhook_is_turned_off_and_on_and_the_scan_finds_what_passed(cluster, installation, tempo, repair):
-    engineer, admin = Engineer(tempo, "The webhook is down"), Engineer(tempo, "Turn the webhook on again")
+    engineer, admin = Engineer(tempo, "Disable the webhook"), Engineer(tempo, "Enable the webhook again")
     (turn_off,), (read_failure_policy, turn_on) = engineer.commands, admin.commands
     before = failure_policies(cluster)
     installation.route_to()
@@ -220,7 +220,7 @@ def audit_mode(reader, installation):
 
 
 def test_a_release_in_audit_mode_still_fails_open_when_it_is_turned_on_again(cluster, installation, tempo, audit_mode):
-    engineer, admin = Engineer(tempo, "The webhook is down"), Engineer(tempo, "Turn the webhook on again")
+    engineer, admin = Engineer(tempo, "Disable the webhook"), Engineer(tempo, "Enable the webhook again")
     engineer.type(*engineer.commands)
     admin.type("".join(admin.commands))
     assert set(failure_policies(cluster).values()) == {"Ignore"}
