@@ -79,7 +79,6 @@ WRITES = {
     "validating-tenants.md: Set your own limits": (tenants({"shop": 50, "checkout": 100}), tenants({"shop": 60}), "tenants/above-maximum"),
     "policy.md: Extending a preset": (tenants({"a": 50}), tenants({"a": 51}), "tenants/above-maximum"),
     "policy.md: The whole file": (tenants({"a": keeping("30d")}), tenants({"a": keeping("31d")}), "tenants/above-maximum"),
-    "policy.md: Exempting namespaces and users": (tenants(TYPO, in_namespace("sandbox")), tenants(TYPO), "overrides/unknown-field"),
     "policy.md: Users and groups": ((tenants({"a": 5}), None, "jane"), (tenants({"a": 5}), None, "joe"), "tenants/changer-not-allowed"),
     "policy.md: A ConfigMap without labels": (by_hand({"a": 5}), by_hand(TYPO), "overrides/unknown-field"),
     "policy.md: Objects without the name label": (tenants({"a": 5}, BY_CHART), tenants(TYPO, BY_CHART), "overrides/unknown-field"),
@@ -109,6 +108,8 @@ WRITES = {
     "policy-tenants.md: tempo.yaml": (config("s3", "3.0.3"), config("local", "3.0.3"), "tenants/value-not-allowed"),
     "policy-modes.md: namespaceModes": (tenants(TYPO), tenants(TYPO, in_namespace("tempo-prod")), "overrides/unknown-field"),
     "policy-modes.md: Annotate now, and only audit the rest": (tenants(TYPO), service(), "patched"),
+    "ignoring.md: Exempting a tenant from a limit": (tenants({"shop": 50, "checkout": 100}), tenants({"shop": 51}), "tenants/above-maximum"),
+    "ignoring.md: Exempting namespaces and users": (tenants(TYPO, in_namespace("sandbox")), tenants(TYPO), "overrides/unknown-field"),
     "ignoring.md: Change a severity": (tenants({"a": 5}), tenants({"a": SIZE}), "overrides/no-rate-limit"),
 }
 
