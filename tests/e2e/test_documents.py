@@ -102,10 +102,11 @@ def wait_until_refused(cluster):
 
 
 def add_a_limit(cluster, reader, installation):
-    notes = follow(CHART_PAGE["Changing the policy"], reader, installation)
+    edit_values(reader, {"policy": {"tenants": [{"name": "overrides", "limits": [{"path": "ingestion.rate_limit_bytes", "max": "40MB"}]}]}})
+    notes = follow(OPERATE["Changing the policy"], reader, installation)
     assert "Once its pods have loaded the policy, it enforces your policy" in notes
     assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES), dry_run=True).ok
-    assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES.replace("1000000", "50000001")), dry_run=True).code == 422
+    assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES.replace("1000000", "40000001")), dry_run=True).code == 422
     assert has_first_annotations(cluster.api.create(service("tempo"), dry_run=True))
 
 
