@@ -20,8 +20,8 @@ ADDED_BY_PROMETHEUS = {"namespace", "pod", "le"}
 def documented():
     """{metric: its labels}, with the series of a histogram."""
     metrics = {}
-    pages = (ROOT / "docs/metrics.md").read_text() + (ROOT / "docs/scan.md").read_text()
-    rows = re.findall(r"^\| `(tempo_admission_\w+)` \| (\w+) \| ([^|]*)\|", pages, re.MULTILINE)
+    page = (ROOT / "docs/metrics.md").read_text()
+    rows = re.findall(r"^\| `(tempo_admission_\w+)` \| (\w+) \| ([^|]*)\|", page, re.MULTILINE)
     for name, kind, labels in rows:
         for suffix in ("_bucket", "_sum", "_count") if kind == "histogram" else ("",):
             metrics[name + suffix] = set(re.findall(r"`(\w+)`", labels))

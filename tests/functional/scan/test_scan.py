@@ -129,7 +129,8 @@ def test_the_gauges_follow_what_is_stored(api, tmp_path):
 
 def test_the_page_names_each_gauge(api, tmp_path):
     api.store(querier())
-    documented = set(re.findall(r"(?m)^\| `(tempo_admission_\w+)` \| gauge", (ROOT / "docs/scan.md").read_text()))
+    api.store(overrides(MISSPELT))
+    documented = set(re.findall(r"(?m)^\| `(tempo_admission_scan_\w+)` \| gauge", (ROOT / "docs/metrics.md").read_text()))
     api.faults["guard"] = [status(200)] * 2
     with Scanner(api, tmp_path / "scan.log", "--webhook-name=guard") as scanner:
         assert {name.split("{")[0] for name in scanner.metrics()} == documented | {"tempo_admission_api_writes_total"}
