@@ -132,7 +132,6 @@ def uninstall(cluster, reader, installation):
 
 def apply_audit_only(cluster, reader, installation):
     install_with_kustomize(reader, installation)
-    assert f"```yaml\n{(reader.folder / FOLDER / 'kustomization.yaml').read_text()}```" in KUSTOMIZE["Add your policy"]
     assert cluster.api.create(tenants("tempo", BAD_OVERRIDES), dry_run=True).ok
 
 

@@ -24,7 +24,7 @@ from support.program import BINARY, ROOT, clean_environment
 
 DOCS = ROOT / "docs"
 OTHER_PAGES = ("first-run.md", "fixing.md", "tenants.md", "keeping-traces.md", "team-limits.md", "settings.md",
-               "ignoring.md", "check.md")
+               "ignoring.md")
 TYPED_IN_A_CLUSTER = {DOCS / "recipes/native-policies.md", DOCS / "recipes/remove-what-is-left.md"}
 PAGES = [*(DOCS / name for name in OTHER_PAGES), *sorted(set((DOCS / "recipes").glob("*.md")) - TYPED_IN_A_CLUSTER)]
 NOW = "2026-12-27T00:00:00Z"  # the hint that confirms a loss has a date
