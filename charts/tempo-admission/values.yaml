@@ -73,7 +73,7 @@ policy:
   # -- Name of a Secret with the values that a policy of your own takes by `fromFile`
   valuesSecret: ""
 policyCheck:
-  # -- Load a changed policy in a [Job](#the-check-of-a-changed-policy) before the pods get it, and fail the install or upgrade if
+  # -- Load a changed policy in a [Job](#the-policy-check) before the pods get it, and fail the install or upgrade if
   # it is bad. `false` turns off the chart's only hook
   enabled: true
 

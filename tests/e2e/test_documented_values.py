@@ -41,7 +41,7 @@ def prometheus_operator(cluster):
 
 
 def test_a_policy_file_takes_effect_and_losses_stay_refused(cluster, reader, installation):
-    follow(sections("../charts/tempo-admission/README.md")["A policy of your own"], reader, installation)
+    follow(sections("../charts/tempo-admission/README.md")["A custom policy file"], reader, installation)
     namespace = cluster.create_namespace("policy-file")
 
     def keeping(retention):

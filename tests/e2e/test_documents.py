@@ -31,7 +31,7 @@ PAGES = [INSTALL, OPERATE, KUSTOMIZE, CERTIFICATES, TROUBLESHOOTING, CHART_PAGE,
 FOLDER = "my-tempo-admission"
 TYPED = {"1. Build the image", "2. Write your first policy", "3. Install in audit mode", "4. Enforce", "5. Go back or uninstall",
          "Create a certificate", "Start the pods", "Add your policy", "Apply each change", "Renew the certificate",
-         "Changing the policy", "A policy of your own", "Is the webhook called?", "If the webhook is down"}
+         "Changing the policy", "A custom policy file", "Is the webhook called?", "If the webhook is down"}
 TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}
 TYPED_IN_TUTORIAL = {"Try it", "Annotate existing Services", "Why was my Service not patched?", "What the built-in rules refuse",
                      "Read a refusal", "Shorten a retention on purpose"}
