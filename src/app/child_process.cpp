@@ -47,8 +47,9 @@ bool read_chunk(int descriptor, std::string& text) {
 
 }  // namespace
 
-// Runs between fork and exec, so it only makes system calls. Standard input is an in-memory file,
-// so that the input is never written to disk.
+// Detaches the child from the terminal, and sets its directory, standard input and standard error.
+// This runs between fork and exec, so it only makes system calls. Standard input is an in-memory
+// file, so that the input is never written to disk.
 bool ChildProcess::detach(const DetachedOptions& detached) const {
   const int input = ::memfd_create("input", MFD_CLOEXEC);
   const auto size = static_cast<ssize_t>(detached.input.size());

@@ -17,11 +17,11 @@ struct ChosenPolicy {
   std::optional<WebhookState> installed = {};
 };
 
-// Whether an installed webhook is tested with a dry run.
+// Whether to test that the installed webhook answers, by sending a dry-run request.
 enum class Probing : bool { off, on };
 
-// Reads the policy's source without compiling it. Only "--policy installed" contacts the cluster,
-// which is kubectl's current context unless flags select another one.
+// Reads the policy's text without compiling it. Only `--policy installed` contacts a cluster: the
+// one that `cluster` specifies, or by default that of kubectl's current context.
 [[nodiscard]] Result<ChosenPolicy> read_chosen_policy(const PolicyChoice& choice,
                                                       client::ClusterAccess cluster = {},
                                                       Probing probing = Probing::off);
@@ -29,17 +29,18 @@ enum class Probing : bool { off, on };
 [[nodiscard]] Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice,
                                                             client::ClusterAccess cluster = {});
 
-// Returns the webhook's mode, which caps the mode of every rule. It comes from the installed
-// webhook or from the chart's values. Returns nullopt if neither sets it.
+// Returns the webhook's --mode, which is the strictest mode that any rule may have. The mode comes
+// from the installed webhook or from the chart's values. Returns nullopt if neither sets it.
 [[nodiscard]] std::optional<policy::Mode> webhook_mode(const ChosenPolicy& chosen_policy,
                                                        const ReadyPolicy& ready);
 
-// Returns `ready.policy` with every rule's mode capped at the webhook's mode.
+// Returns the policy as the webhook applies it: a rule whose mode is stricter than the webhook's
+// --mode is lowered to that mode.
 [[nodiscard]] policy::Policy as_in_webhook(const ChosenPolicy& chosen_policy,
                                            const ReadyPolicy& ready);
 
-// Prints a notice if the webhook has a namespaceSelector or objectSelector outside the policy,
-// which can keep objects from being checked.
+// Prints a notice if the webhook is registered with a namespaceSelector or objectSelector. Objects
+// that do not match such a selector pass unchecked, even if the policy selects them.
 void print_narrowing_selectors(const ChosenPolicy& chosen_policy, const ReadyPolicy& ready);
 
 }  // namespace tempo_admission::app

@@ -36,9 +36,9 @@ Kubectl start_kubectl(const client::ClusterAccess& access, std::vector<std::stri
   return std::make_unique<ChildProcess>(std::move(args));
 }
 
-// `kubectl proxy` gives the user's rights to anyone who connects. It therefore listens on a socket
-// in a private directory that is removed at once: afterwards, only our file descriptor reaches the
-// socket, and no file is left behind.
+// Starts `kubectl proxy` and points `access` at it. The proxy gives the user's rights to anyone who
+// connects, so it listens on a socket in a private directory, which is removed at once. Afterwards
+// only our file descriptor reaches the socket, and no file is left behind.
 Result<Kubectl> start_proxy(client::ClusterAccess& access, std::chrono::milliseconds timeout) {
   const DeferredEnd deferred_end;  // defers termination signals until the directory is removed
   std::error_code error;
@@ -69,7 +69,8 @@ Result<std::string> find_context(const client::ClusterAccess& access,
   return name;
 }
 
-// kubectl and Helm prefer KUBECONFIG to the in-cluster configuration, so users may expect that too.
+// Inside a pod, this program ignores KUBECONFIG and uses the pod's cluster. That may surprise
+// users, because kubectl and Helm prefer KUBECONFIG.
 void warn_if_kubeconfig_ignored() {
   if (const char* files = std::getenv("KUBECONFIG"); files != nullptr && *files != '\0')
     print_notes(

@@ -18,9 +18,9 @@ namespace tempo_admission::app {
 // Whether a command may fall back to kubectl's current context.
 enum class CurrentContext : bool { used, refused };
 
-// Updates `access` so that ApiServer can open it any number of times. If it refers to a kubectl
-// context, this prints the context's name and returns a running `kubectl proxy`, which must outlive
-// all requests. Otherwise the returned pointer is null.
+// Prepares `access` so that `ApiServer` can open it any number of times. For a kubectl context,
+// this prints the context's name, starts `kubectl proxy` and returns that process, which must
+// outlive all requests. For direct access, the returned pointer is null.
 [[nodiscard]] Result<std::unique_ptr<ChildProcess>> prepare_cluster_access(
     client::ClusterAccess& access, CurrentContext current_context,
     std::chrono::milliseconds timeout);

@@ -14,7 +14,7 @@ inline constexpr std::string_view would_refuse = "WouldRefuse";
 inline constexpr std::string_view user_annotation = "tempo-admission.io/user";
 // A JSON list of objects with the members "tenant" and "code".
 inline constexpr std::string_view violations_annotation = "tempo-admission.io/violations";
-// One loss of traces can affect thousands of tenants.
+// The most entries in that annotation. A single write can affect thousands of tenants.
 inline constexpr std::size_t max_violations = 100;
 
 }  // namespace tempo_admission::app::refusal_event

@@ -18,7 +18,8 @@ class StackedValues {
   // Returns the files' contents, each padded at the top with empty lines so that its line numbers
   // follow those of the previous file.
   [[nodiscard]] const std::vector<std::string>& texts() const { return texts_; }
-  // Formats a diagnostic about texts() with the name of its file and its real line in that file.
+  // Formats a diagnostic whose line number refers to texts(). The result shows the name of the
+  // original file and the line number within that file.
   [[nodiscard]] std::string describe(Diagnostic diagnostic) const;
 
  private:

@@ -29,7 +29,7 @@ std::string describe_bundle_problem(kube::JsonValue client_config, std::chrono::
 std::string find_ca_bundle_problem(const kube::Object& configuration,
                                    std::chrono::sys_seconds now) {
   for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
-    // The chart retires a webhook by removing its rules.
+    // Skip a webhook without rules, which is how the chart disables an obsolete webhook.
     if (webhook["rules"].size_hint() == 0) continue;
     if (const std::string problem = describe_bundle_problem(webhook["clientConfig"], now);
         !problem.empty())

@@ -40,12 +40,13 @@ bool is_our_registration(const kube::Object& configuration) {
   return false;
 }
 
-// Returns the requirements that the selector `field` has in every webhook of the configuration,
-// except those on app.kubernetes.io/name, which come from the policy's rules.
+// Returns the selector requirements that all webhooks of the configuration share. `field` is
+// "namespaceSelector" or "objectSelector". Requirements on app.kubernetes.io/name are left out,
+// because they come from the policy's rules.
 kube::LabelSelector common_selector(const kube::Object& configuration, const char* field) {
   std::optional<kube::LabelSelector> common;
   for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
-    // The chart retires a webhook by removing its rules.
+    // Skip a webhook without rules, which is how the chart disables an obsolete webhook.
     if (webhook["rules"].size_hint() == 0) continue;
     const kube::LabelSelector selector = kube::read_label_selector(webhook[field]);
     if (!common) common = selector;
@@ -57,7 +58,7 @@ kube::LabelSelector common_selector(const kube::Object& configuration, const cha
   return common.value_or(kube::LabelSelector());
 }
 
-// Without a failurePolicy, a webhook fails closed.
+// Skips webhooks without rules. A missing failurePolicy means `Fail`, as in Kubernetes.
 CalledWebhooks called_webhooks(const kube::Object& configuration) {
   CalledWebhooks called;
   for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
@@ -75,8 +76,8 @@ CalledWebhooks called_webhooks(const kube::Object& configuration) {
   return called;
 }
 
-// Removes the requirements that only exclude exempt namespaces. The policy skips those namespaces
-// anyway, so the scan does not have to list Namespaces to evaluate them.
+// Removes the selector requirements that only exclude namespaces which the policy exempts anyway.
+// If no requirement remains, the scan does not have to list Namespaces.
 void drop_exempt_namespaces(const std::vector<std::string>& exempt, kube::LabelSelector& selector) {
   std::erase_if(selector.requirements, [&](const kube::SelectorRequirement& requirement) {
     return policy::excludes_namespaces_by_name(requirement) &&
@@ -195,8 +196,9 @@ bool is_rollout_unfinished(const kube::Object& deployment) {
          status["updatedReplicas"].integer().value_or(0) < status["replicas"].integer().value_or(0);
 }
 
-// A Deployment that cannot create a pod eventually exceeds its progress deadline too. The failed
-// creation takes precedence, because its message gives the cause.
+// Returns why the rollout fails, or nullopt if it does not. A Deployment that cannot create a pod
+// eventually exceeds its progress deadline too. If both conditions are present, `FailedCreate`
+// wins, because its message gives the cause.
 std::optional<RolloutFailure> rollout_failure_of(const kube::JsonValue& status) {
   constexpr std::size_t limit_bytes = 500;
   std::optional<RolloutFailure> failure;
@@ -277,8 +279,8 @@ class WebhookFinder {
                    "register it again");
   }
 
-  // A webhook that is called by URL has no Service reference. Helm's release-namespace annotation
-  // then gives its namespace.
+  // Finds the Deployment behind the webhook's Service. A webhook that is called by URL has no
+  // Service reference, so its namespace is taken from Helm's release-namespace annotation.
   Result<kube::Object> find_webhook_deployment(const kube::Object& configuration) {
     const auto& [first, webhook] = *configuration.json()["webhooks"].begin();
     const kube::JsonValue service_reference = webhook["clientConfig"]["service"];
@@ -390,7 +392,7 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
       std::string(deployment->labels().find(kube::version_label).value_or(""))};
 }
 
-// An existing file with such a name takes precedence.
+// If a file with a name such as "installed" exists, `source` means that file.
 std::optional<std::string> parse_registration_name(const std::string& source) {
   constexpr std::string_view prefix = "installed:";
   std::error_code ignored;

@@ -23,8 +23,8 @@ namespace tempo_admission::app {
 // The validating webhooks that the API server calls.
 struct CalledWebhooks {
   std::set<std::string> names;
-  // The names of the webhooks that fail closed, keyed by their resources, such as "deployments,
-  // statefulsets".
+  // The names of the webhooks whose failurePolicy is `Fail`. The key lists the resources that the
+  // webhooks match, such as "deployments, statefulsets".
   std::map<std::string, std::vector<std::string>> failing_closed;
 };
 
@@ -49,7 +49,7 @@ struct InstalledPolicy {
   std::string deployment;    // "NAMESPACE/NAME"
   std::string registration;  // the name of its webhook configurations
   PolicyText text;
-  ReadyPolicy ready;  // compiled, and not capped by the webhook's --mode
+  ReadyPolicy ready;  // the compiled policy; the webhook's --mode is not yet applied to its rules
   PolicyChoice choice;
   check::InstalledWebhook webhook;
   CalledWebhooks called;
@@ -63,8 +63,8 @@ struct InstalledPolicy {
 
 // Reads the installed webhook's policy from the cluster. `name` selects the
 // ValidatingWebhookConfiguration, and may be empty if there is only one. `user_choice` supplies the
-// settings that do not come from the cluster. Returns nullopt if no webhook is registered, and an
-// error if an object on the way cannot be read or found.
+// settings that do not come from the cluster. Returns nullopt if no webhook is registered. Returns
+// an error if an object such as the webhook's Deployment or ConfigMap is missing or unreadable.
 [[nodiscard]] Result<std::optional<InstalledPolicy>> find_installed_policy(
     client::ApiServer& api, std::string_view name, const PolicyChoice& user_choice,
     client::Deadline deadline);
@@ -79,9 +79,9 @@ struct InstalledPolicy {
                                                                const PolicyChoice& user_choice,
                                                                client::Deadline deadline);
 
-// Recompiles the policy with the values from the webhook's Secret, if a rule requires an annotation
-// to equal such a value exactly. Otherwise it sends no request. If the Secret cannot be read, it
-// adds a warning to the policy.
+// A rule with the option `exact` can require an annotation to equal a value from the webhook's
+// Secret. If the policy has such a rule, this reads the Secret and recompiles the policy with its
+// values. If that fails, it adds a warning to `installed.ready`.
 void fetch_exact_values(client::ApiServer& api, InstalledPolicy& installed,
                         client::Deadline deadline);
 

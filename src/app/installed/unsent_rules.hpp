@@ -16,8 +16,8 @@
 namespace tempo_admission::app {
 
 struct UnsentRules {
-  // A description of each rule whose objects the API server does not send. The namespaces in
-  // `left_out` are not considered.
+  // One line for each policy rule that selects objects which the API server does not send to the
+  // webhook. Namespaces that are excluded by name are reported in `left_out` instead.
   std::vector<std::string> lines;
   // The namespaces that a webhook's selector excludes by name, although the policy does not exempt
   // them. GKE Autopilot adds such exclusions.
@@ -28,18 +28,19 @@ struct UnsentRules {
   bool is_complete = true;             // false if a configuration could not be listed
   bool lacks_mutating_config = false;  // true only if it is known not to exist
   std::string ca_bundle_problem;       // in either configuration; see find_ca_bundle_problem()
-  // The names of the webhooks for workloads and operator resources that the policy needs, but that
-  // are not registered.
+  // The names of the missing webhooks for workloads and tempo-operator resources: the policy needs
+  // them, but they are not registered.
   std::vector<std::string> missing_for_rollouts;
 };
 
-// Objects that the selectors of all webhooks exclude are considered to be excluded on purpose, and
-// are not reported.
+// Compares the policy with the registered webhooks. An exclusion that the selectors of all webhooks
+// share is assumed to be intentional, and is not reported.
 [[nodiscard]] UnsentRules find_unsent_rules(client::ApiServer& api,
                                             const InstalledPolicy& installed,
                                             client::Deadline deadline);
 
-// Describes each rule whose objects the API server does not send from a namespace with `labels`.
+// Returns one line for each policy rule whose objects, in a namespace with `labels`, would not be
+// sent to the webhook.
 [[nodiscard]] std::vector<std::string> unsent_rules_in_namespace(const policy::Policy& policy,
                                                                  const UnsentRules& unsent,
                                                                  const kube::StringMap& labels);

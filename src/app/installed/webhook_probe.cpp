@@ -55,8 +55,8 @@ std::optional<bool> version_supports_probes(const InstalledPolicy& installed) {
   return std::nullopt;
 }
 
-// Returns the registered webhooks with their complete selectors. In `unsent`, the requirements that
-// all selectors share have been removed.
+// Returns the registered webhooks with their complete selectors. `unsent.registered` lacks the
+// requirements that all webhooks share, so this adds them back from `installed`.
 policy::RegisteredWebhooks restore_common_selectors(const InstalledPolicy& installed,
                                                     const UnsentRules& unsent) {
   const auto add = [](const kube::LabelSelector& common, kube::LabelSelector& selector) {
@@ -87,9 +87,9 @@ std::map<std::string, std::string> active_namespaces(client::ApiServer& api,
   return by_name;
 }
 
-// Builds a probe for the first namespace from which the API server would send it to the webhook.
-// Namespaces are listed only if their names alone are not enough, because listing needs another
-// permission.
+// Builds the dry-run request that tests the webhook, in the first namespace that the webhook's
+// selectors match. Returns nullopt if there is none. Listing Namespaces needs an extra permission,
+// so this first tries to decide from their names alone.
 std::optional<policy::Probe> find_probe(client::ApiServer& api, const policy::Policy& policy,
                                         const policy::RegisteredWebhooks& registered,
                                         ProbeNamespaces namespaces, client::Deadline deadline) {
@@ -139,7 +139,8 @@ std::vector<policy::ProbeAnswer> parse_probe_answers(const client::Response& res
   return answers;
 }
 
-// The API server writes `failed calling webhook "NAME": CAUSE` if a webhook fails closed.
+// Distinguishes an unreachable webhook from other errors. If the API server cannot call a webhook
+// that fails closed, its error contains `failed calling webhook "NAME": CAUSE`.
 ProbeResult interpret_error_response(const client::Response& response, const policy::Probe& probe) {
   constexpr std::string_view failed_call = "failed calling webhook \"";
   const std::string error = client::describe_error_response(response);
@@ -158,8 +159,9 @@ ProbeResult interpret_error_response(const client::Response& response, const pol
                     "Remove that cause, or scan another namespace with -n.");
 }
 
-// A missing answer proves that the call failed only if every pod supports the probe and the phase
-// is registered.
+// Interprets a dry run that succeeded without the webhook's answer in some admission `phases`. The
+// webhook counts as unreachable only if two other causes are ruled out: a pod that is too old to
+// answer probes, and a phase for which no webhook is registered.
 ProbeResult interpret_missing_answers(const std::vector<std::string>& phases,
                                       const InstalledPolicy& installed, const UnsentRules& unsent) {
   const std::string silence = "a dry run passed without an answer to " + joined(phases, " or ");
@@ -177,8 +179,8 @@ ProbeResult interpret_missing_answers(const std::vector<std::string>& phases,
 
 ProbeResult interpret_probe_response(const client::Response& response, const policy::Probe& probe,
                                      const InstalledPolicy& installed, const UnsentRules& unsent) {
-  // A rule may force the probe to use the name of an existing object. The API server detects that
-  // conflict only after both admission phases.
+  // If a rule selects objects by name, the probe may have the name of an existing object. The
+  // resulting 409 is harmless, because the API server reports it only after both admission phases.
   constexpr unsigned already_exists = 409;
   const bool is_refused = !response.is_success() && response.status != already_exists;
   const policy::Policy served_policy =
@@ -204,8 +206,8 @@ ProbeResult interpret_probe_response(const client::Response& response, const pol
   }
   if (silent_phases.empty()) return result;
   if (!is_refused) return interpret_missing_answers(silent_phases, installed, unsent);
-  // The request may have been refused before it reached the silent phase, which then proves
-  // nothing.
+  // The dry run may have been refused before it reached these phases, so the missing answers do not
+  // prove that the webhook is unreachable.
   result.reason =
       "another policy refused the dry run, so " + joined(silent_phases) + " was not tested";
   return result;

@@ -18,12 +18,12 @@ struct ProbeResult {
   Status status = Status::not_tested;
   std::string reason = {};  // a clause for the report; empty if the webhook answered in every phase
   std::string next_step = {};  // a sentence of advice; empty if the status is `answered`
-  // The mode with which a pod answered, if it differs from the installed mode.
+  // The mode that the answering pod reported, if that is not the configured mode. Otherwise empty.
   std::string other_mode = {};
   bool has_other_policy = false;
 };
 
-// The namespaces in which the probe may be sent.
+// The namespaces in which the dry-run request that tests the webhook may be made.
 struct ProbeNamespaces {
   std::vector<std::string> preferred = {};
   bool allows_others = true;

@@ -36,7 +36,7 @@ std::string format_mode(const WebhookState& webhook) {
   return std::string(to_string(webhook.mode)) + " mode";
 }
 
-// Quotes the Deployment's condition, and gives the next step.
+// Returns the message of the Deployment's status condition, followed by advice for the user.
 std::string describe_rollout_failure(const RolloutFailure& failure) {
   const std::string quoted = in_fitting_quotes(failure.message);
   if (failure.cause == RolloutFailure::Cause::pods_not_created)

@@ -27,9 +27,9 @@ struct WebhookState {
   ProbeResult probe = {.reason = "only --policy installed tests it",
                        .next_step = "Scan with that once the policy is installed."};
 
-  // Uses the probe's result or, if there is none, the number of ready pods. A bad caBundle is not
-  // proof, because the API server may trust the CA in another way, or still have an open
-  // connection.
+  // Returns true if the dry-run probe got no answer or, without a probe, if no pod is ready. A bad
+  // caBundle is not proof of failure, because the API server may trust the CA in another way, or
+  // may still have an open connection.
   [[nodiscard]] bool is_known_not_to_answer() const {
     if (probe.status != ProbeResult::Status::not_tested)
       return probe.status == ProbeResult::Status::unanswered;
@@ -48,7 +48,8 @@ struct WebhookState {
 // Describes the probe's result, with its reason and the next step.
 [[nodiscard]] std::string probe_line(const WebhookState& webhook);
 
-// Describes the installation's problems other than a failed probe, each with the next step.
+// Describes each problem of the installed webhook, with advice on how to fix it. A probe that got
+// no answer is described by probe_line() instead.
 [[nodiscard]] Lines problems_of(const WebhookState& webhook);
 
 // Describes the webhook's mode, its ready replicas and its failure policy.

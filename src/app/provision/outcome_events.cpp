@@ -50,8 +50,9 @@ constexpr ExpiryWording after_expiry{
     .verb = " expired at ",
     .hint = "extend each and restart its clients, or set its status to inactive"};
 
-// The Event's name is a hash of its tokens. The API server therefore rejects a duplicate for as
-// long as it keeps the Event, and no state has to be kept between runs.
+// The Event's name is a hash of the list of tokens. If a later run sends the same list, the API
+// server rejects the Event as a duplicate until the first one expires. So no state has to be kept
+// between runs.
 client::Request expiry_event(const std::vector<provision::ExpiringToken>& tokens,
                              const ExpiryWording& wording, const provision::Settings& settings) {
   // The limit leaves space for the hint that follows the list.
@@ -102,7 +103,7 @@ std::vector<client::Request> build_outcome_events(const provision::Outcome& outc
 void write_outcome_events(const provision::Outcome& outcome, const provision::Settings& settings,
                           client::ApiServer& api) {
   constexpr unsigned already_exists = 409;
-  // The run's own deadline may have passed.
+  // Use a new deadline, because the one from --timeout may already have passed.
   const client::Deadline deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
   for (client::Request& event : build_outcome_events(outcome, settings)) {
     const auto response = api.send(std::move(event), deadline);

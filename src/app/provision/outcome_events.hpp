@@ -7,10 +7,9 @@
 
 namespace tempo_admission::app {
 
-// Writes Warning Events on the ConfigMap that declares the tenants: one each for replaced
-// passwords, tokens that expire soon and expired tokens, and one for each of the last 20 problems,
-// because the root causes are listed last. Stops at the first Event that cannot be written, and
-// logs the error.
+// Writes Warning Events on the ConfigMap that declares the tenants. Replaced passwords, tokens that
+// expire soon and expired tokens each get one Event. So does each of the last 20 problems (root
+// causes are listed last). If an Event cannot be written, this logs the error and stops.
 void write_outcome_events(const provision::Outcome& outcome, const provision::Settings& settings,
                           client::ApiServer& api);
 

@@ -78,8 +78,9 @@ std::map<std::string, std::string> string_map_at(const yaml::Value& object, std:
   return strings;
 }
 
-// Reads the file of --declaration. If it does not contain Kubernetes objects, it is the declaration
-// itself, and is given the label and ConfigMap key that the chart would use.
+// Reads the file that --declaration specifies. It contains either Kubernetes manifests with the
+// tenants' ConfigMap, or a plain tenants.yaml. A plain file is wrapped in a ConfigMap with the
+// label and key that the chart would use.
 Result<provision::Proposal> read_proposal(const std::string& file,
                                           const provision::Settings& settings) {
   const auto text = read_input(file);

@@ -22,8 +22,8 @@ using provision::Resource;
 
 constexpr std::size_t explanation_limit_bytes = 1024;
 
-// A finding that identifies its token by name omits the line number, because the declaration is
-// usually generated.
+// If the message already identifies the token, the file and line are omitted. They would help
+// little, because the tenants file is usually generated.
 std::string finding_text(const policy::Finding& finding) {
   const Diagnostic& diagnostic = finding.what;
   if (!tempo::names_its_token(diagnostic)) return describe(finding.key, diagnostic);

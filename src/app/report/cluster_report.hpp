@@ -19,7 +19,8 @@ namespace tempo_admission::app {
 
 // The writes that the webhook refused or would have refused, according to its Events.
 struct RecentWrites {
-  // An Event that lacks the annotations of refusal_event_fields.hpp has no tenant, code or user.
+  // The key by which Events are counted. `tenant`, `code` and `user` are empty if the Event lacks
+  // the annotations that refusal_event_fields.hpp defines.
   struct Group {
     std::string namespace_name, kind, name, tenant, code, user;
     std::string reason;  // of the Event

@@ -10,9 +10,9 @@
 
 namespace tempo_admission::app {
 
-// Merges findings that have the same cause: the fields of a file that only Tempo 2 loads and, in a
-// scan, a mistake that several tenants share. In a repository, each tenant keeps its finding,
-// because each has a line to edit.
+// Merges findings that have the same cause. If only Tempo 2 loads a file, the warnings about fields
+// that other versions reject become one. In a cluster scan, so does a mistake that several tenants
+// share. In a repository, each tenant keeps its finding, because each has a line to edit.
 void merge_causes(CheckResult& result, Listed listing);
 
 // Collects minor findings, so that they can be summarized in one line.

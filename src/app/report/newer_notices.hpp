@@ -1,5 +1,5 @@
-// Every file of an installation gets a warning if its Tempo is newer than the known versions. This
-// class keeps only the first such warning of each installation, for any report format.
+// If an installation runs a Tempo version that is newer than any this program knows, each of its
+// files gets a warning. This class keeps only the first such warning of each installation.
 #pragma once
 
 #include <set>
@@ -15,8 +15,8 @@ namespace tempo_admission::app {
 
 class NewerNotices {
  public:
-  // Call this with the parts of a report in order. A finding that the policy has raised to an error
-  // is always kept, because it explains a denial.
+  // Removes the repeated warnings from `part`. Call this for each part of a report, in order. If
+  // the policy has raised such a warning to an error, it is kept, because it explains a denial.
   void drop_repeats(check::CheckReport& part) {
     for (check::CheckResult& result : part.results)
       std::erase_if(result.findings,

@@ -29,8 +29,8 @@ void remove_all(std::string_view part, std::string& text) {
     text.erase(at, part.size());
 }
 
-// A "not judged" entry has no code, so its reason identifies it. Digits are removed, because the
-// reason may contain a line number or a version.
+// Returns a key that identifies a notice about an input that could not be checked. Such a notice
+// has no code, so its reason is used, without digits: those may be a line number or a version.
 std::string gap_identity(const NotJudgedObject& gap, std::string_view file_prefix) {
   std::string reason = gap.reason;
   remove_all(file_prefix, reason);
@@ -48,8 +48,8 @@ std::vector<std::string> affected_installations(const CheckResult& result,
 
 }  // namespace
 
-// Builds the key by which findings of the two trees are matched. A file that exists in only one
-// tree may have been renamed, so the paths of such files are left out of the key.
+// Builds the key that matches a finding from before the change with one from after it. The file's
+// path is part of the key only if the file exists on both sides, because it may have been renamed.
 std::string OldFindings::identity_key(const std::string& file, Side side,
                                       std::initializer_list<std::string_view> parts) const {
   std::string key = joined(parts);
@@ -94,8 +94,9 @@ void OldFindings::follow(const std::vector<check::InstallationPair>& pairs,
   }
 }
 
-// Removes one matching finding of the base, and returns whether there was one. A base finding that
-// belongs to no surviving installation matches in any installation.
+// Removes one matching finding of the base, and returns whether there was one. It normally must
+// come from the same installation. If a base finding's installation was removed, or it had none,
+// the finding matches in any installation.
 bool OldFindings::consume_base_finding(const std::string& key, const std::string& installation) {
   const auto base_entry = base_findings_.find(key);
   if (base_entry == base_findings_.end()) return false;
@@ -147,8 +148,8 @@ bool OldFindings::is_old(const CheckResult& result, ReportedFinding& reported) {
   return locations.empty();
 }
 
-// Raises a finding about a probe that must fail to an error. Call this only for new findings: if
-// the probe already failed in the base, the pods cannot have been ready.
+// Raises a warning about a kubelet probe that can never succeed to an error. Call this only for new
+// findings: if the probe already failed before the change, the pods cannot have been ready anyway.
 void OldFindings::escalate_if_failing_probe(const CheckResult& result,
                                             ReportedFinding& reported) const {
   if (!is_probe_that_must_fail(reported.finding.what.detail)) return;

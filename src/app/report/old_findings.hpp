@@ -19,15 +19,19 @@ namespace tempo_admission::app {
 // `tree` must outlive this object.
 class OldFindings {
  public:
-  // Whether to remove old "not judged" entries too. That is done only if they would fail the run.
+  // Whether to also remove the notices about inputs that could not be checked, if the base had them
+  // too. They are removed only with `--fail-on not-judged`, where they would fail the run.
   enum class Gaps : bool { kept, left_out };
 
   OldFindings(const BaseTree& tree, Gaps gaps) : tree_(tree), gaps_(gaps) {}
 
   void add(const CheckReport& base_report);
-  // Records which base installation corresponds to each current one, and the errors that need
-  // special treatment: `refusals` are reported even if they are old, `improvements` become
-  // warnings, and new failures of `probes` become errors. Call this after the last add().
+  // Records which installation of the base corresponds to each current one. Also records which
+  // findings need special treatment:
+  // - `refusals`: errors that block the change, and so are reported even if they are old;
+  // - `improvements`: errors of a tenant that the change only improves, which become warnings;
+  // - `probes`: installations in which a newly failing kubelet probe becomes an error.
+  // Call this after the last add().
   void follow(const std::vector<check::InstallationPair>& pairs, check::PlacesByError refusals,
               check::PlacesByError improvements, check::GuardedProbes probes);
 

@@ -45,8 +45,8 @@ bool has_only_pending_annotations(const check::CheckResult& result) {
 
 }  // namespace
 
-// In a scan, `step` is set if the finding's hint offers a command. The scan clears it if a patch
-// would have no effect or would do harm, for example on a load balancer.
+// In a scan, `finding.step` holds the command that gets the Service patched. The scan clears `step`
+// if a patch would have no effect or would do harm, for example on a load balancer.
 bool is_fixed_by_patch(const check::ReportedFinding& reported) {
   const policy::Finding& finding = reported.finding;
   return !annotation_text(finding).empty() &&

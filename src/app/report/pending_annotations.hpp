@@ -28,8 +28,8 @@ namespace tempo_admission::app {
 // Services, grouped by the annotations that they would get.
 class PendingAnnotations {
  public:
-  // Adds a Service. Its annotations come from its patch and from the findings that a patch would
-  // fix.
+  // Adds a Service. The annotations that it would get are taken from `service.patch` and from its
+  // findings about missing or outdated annotations.
   void add(const check::CheckResult& service);
 
   [[nodiscard]] const std::vector<std::string>& names() const { return names_; }

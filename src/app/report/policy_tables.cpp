@@ -20,7 +20,8 @@ namespace {
 
 constexpr std::size_t max_unmatched_rules_in_verdict = 5;
 
-// Qualifies the counts of a partial or failed scan, which may have missed the objects of a rule.
+// Returns words such as " in the scanned namespaces" for a partial or failed scan, whose match
+// counts may be too low. Returns "" for a complete scan of the cluster.
 std::string scan_scope_suffix(const ClusterReport& report) {
   if (!report.scan.failures.empty()) return " in what could be scanned";
   return report.is_partial() ? " in the scanned namespaces" : "";

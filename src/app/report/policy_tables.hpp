@@ -16,10 +16,11 @@ void record_policy_exceptions(const ReadyPolicy& ready, const ScanCommand& comma
 
 [[nodiscard]] Table exceptions_table(const ClusterReport& report);
 
-// Returns a row for each user-defined rule and limit, with the number of objects that it matches.
+// Returns a row for each rule and tenant limit that the user has written in the policy, with the
+// number of objects that it matches.
 [[nodiscard]] Table reach_table(const ClusterReport& report);
 
-// Returns the verdict's sentences about the rules and limits that match nothing.
+// Returns sentences for the scan's verdict about the policy's rules and limits that match nothing.
 [[nodiscard]] Lines describe_unmatched_rules(const ClusterReport& report);
 
 }  // namespace tempo_admission::app

@@ -47,7 +47,8 @@ std::string format_refused_edits(const check::RefusedEdits& edits, TenantDisplay
   return joined(parts, "; ");
 }
 
-// An object or tenant that is already blocked is not listed again as audited.
+// Lists the objects and tenants whose edits would be refused, and then those that only violate a
+// rule in `audit` mode. One that is in both groups is listed only in the first.
 std::string refused_cell(const check::NamespaceReadiness& row, TenantDisplay tenant_display) {
   check::RefusedEdits audited = row.audited;
   for (const std::string& object : row.blocked.objects) audited.objects.erase(object);
@@ -81,9 +82,10 @@ struct WriteRow {
   std::size_t waiting_workloads = 0;
 };
 
-// A workload that was refused only because its ConfigMap had been refused gets no row. It is
-// counted in the row of the same user's ConfigMap that is nearest in time. If the ConfigMap's Event
-// has expired, such workloads share one row.
+// Builds the rows of the table of refused writes. When a ConfigMap is refused, the workloads that
+// need it are refused too. Such a workload is counted in the row of that ConfigMap, which is taken
+// to be the same user's ConfigMap with the closest timestamp. If the ConfigMap's Event has expired,
+// the workloads share one row.
 std::vector<WriteRow> group_writes_by_cause(const RecentWrites& writes) {
   const auto is_waiting_for_config = [](const RecentWrites::Group& group) {
     return group.code == code::manifest_config_not_stored.code;

@@ -47,12 +47,13 @@ enum class TenantDisplay : bool { named, counted };
 // Returns a table with a row for each reason why the next edit of a tenant or object would be
 // refused.
 [[nodiscard]] Table blocked_edits_table(const check::CheckReport& report);
-// Explains the consequences for a blocked tenant. Returns "" if no edit is blocked or audited.
+// Returns a paragraph that explains which edits the webhook refuses for a tenant that violates the
+// policy. Returns "" if no edit would be refused, even by a rule in `audit` mode.
 [[nodiscard]] std::string explain_blocked_edits(const check::StoredReport& scan);
 
 // Returns a table of the refused writes, newest first.
 [[nodiscard]] Table recent_writes_table(const RecentWrites& writes);
-// Returns a sentence that gives the period which that table covers, or explains why it is empty.
+// Returns the caption of recent_writes_table(): the period that it covers, or why it is empty.
 [[nodiscard]] std::string recent_writes_caption(const RecentWrites& writes);
 
 }  // namespace tempo_admission::app

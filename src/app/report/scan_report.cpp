@@ -33,15 +33,16 @@
 
 namespace tempo_admission::app {
 
-// Until the webhook enforces, every Service lacks annotations, so these findings are grouped by
-// release instead of being listed one by one.
+// Returns whether the report lists this finding in one group for its Helm release. That is done for
+// missing annotations, because every Service lacks them until the webhook enforces.
 bool is_told_by_release(const ReportedFinding& reported) {
   return is_pending_annotation(reported) && reported.finding.step;
 }
 
 namespace {
 
-// Gives one command for all Services of a release that have the same leftover annotations.
+// If several Services of a Helm release have the same leftover annotations, keeps one finding
+// visible, and gives it a hint with one kubectl command that removes them from all these Services.
 void group_leftover_annotations(check::StoredReport& scan, const ScanCommand& command) {
   struct Services {
     Diagnostic* first_diagnostic = nullptr;
@@ -69,8 +70,8 @@ void group_leftover_annotations(check::StoredReport& scan, const ScanCommand& co
   }
 }
 
-// Replaces the hint of each error about a required annotation, because the report gives one command
-// that annotates all Services.
+// Makes the hint of each error about a required annotation point to the report's list of Services,
+// which has one command that annotates them all.
 void refer_to_common_command(CheckReport& report) {
   for (CheckResult& result : report.results)
     for (ReportedFinding& reported : result.findings)

@@ -29,12 +29,12 @@ using Installed = check::UsedPolicy::Installed;
 // The way in which the user can get a Service annotated.
 enum class AnnotationMethod : std::uint8_t {
   scan,                    // Run `scan --annotate`.
-  kubectl,                 // The user cannot read the webhook, which --annotate needs.
+  kubectl,                 // --annotate needs to read the installed webhook, which failed.
   kubectl_without_labels,  // --annotate skips a Service that lacks Tempo's labels.
   none                     // The API server does not send the Service to the webhook.
 };
 
-// The Services of one release are listed together if the same advice holds for them.
+// Services are listed together if they belong to the same Helm release and need the same advice.
 struct GroupKey {
   std::string namespace_name;
   std::string release;
@@ -144,8 +144,8 @@ void write_advice(TerminalText& text, const Advice& advice, const std::string& i
   if (!advice.command.empty()) text.put(indent + "  " + advice.command).end_line();
 }
 
-// The command is an indented code block, because unlike a fenced block, its contents cannot close
-// it.
+// The command is an indented code block. In a fenced block, backticks in the command could end the
+// block early.
 std::string advice_as_markdown(const std::optional<Advice>& advice) {
   if (!advice) return {};
   return markdown_text(advice->sentence) + "\n\n" +

@@ -57,8 +57,9 @@ bool uses_uninstalled_policy(const ClusterReport& report) {
   return report.scan.policy.installed == check::UsedPolicy::Installed::differs;
 }
 
-// Scanning with a policy that is not installed is not a problem, but leaves the verdict unknown.
-// Some rules apply only to edits, so the message makes a claim only about stored objects.
+// Adds the reason for a scan whose policy is not the installed one, which leaves the verdict
+// unknown. The message speaks only of stored objects, because a scan cannot test the rules that
+// apply only to edits.
 void add_preview_reason(const ClusterReport& report, VerdictReasons& reasons) {
   std::string reason =
       "The scan used the default policy, but another one is installed. Scan with "
@@ -230,8 +231,8 @@ Lines obstacles_to_restart(const check::CheckReport& report) {
 void Outages::add(const check::CheckReport& report) {
   for (const CheckResult& result : report.results) {
     std::map<std::string, std::vector<const ReportedFinding*>> by_code;
-    // Running pods keep their last valid file, so a file that Tempo cannot load does not cause an
-    // outage.
+    // Skip the files that Tempo cannot load. Running pods keep the last valid version of such a
+    // file, so its findings do not cause an outage.
     std::set<std::string_view> unloaded_keys;
     for (const ReportedFinding& reported : result.findings)
       if (check::prevents_restart(reported)) unloaded_keys.insert(reported.finding.key);

@@ -29,9 +29,10 @@ struct Verdict {
 // Whether the installed webhook enforces every rule and limit in all scanned namespaces.
 [[nodiscard]] bool enforces_everything(const ClusterReport& report);
 
-// The answer is "yes" only if the webhook answered the probe with its installed mode and policy,
-// the scan is complete, and every namespace is ready or exempt. An outage is always listed, but is
-// not a reason against enforcing.
+// Answers "May I enforce?", or "Is all well?" if the webhook already enforces everything. "Yes"
+// requires a complete scan, every namespace ready or exempt, and a webhook that answered the probe
+// with its installed mode and policy. A Tempo outage is always listed, but it turns the answer into
+// "No" only for "Is all well?".
 [[nodiscard]] Verdict verdict_of(const ClusterReport& report);
 
 // Returns the reason why the webhook should not enforce in a namespace, or "" if the namespace is
@@ -43,7 +44,8 @@ struct Verdict {
 // Returns "Tempo cannot restart with ...". `obstacles` must not be empty.
 [[nodiscard]] std::string cannot_restart_line(const Lines& obstacles);
 
-// Collects the findings that cause an outage, except those that obstacles_to_restart() covers.
+// Collects the findings that cause a Tempo outage now. Findings that only keep Tempo from
+// restarting are left to obstacles_to_restart().
 class Outages {
  public:
   void add(const check::CheckReport& report);

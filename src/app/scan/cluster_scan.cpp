@@ -23,9 +23,10 @@
 namespace tempo_admission::app {
 namespace {
 
-// A custom resource whose CRD is not installed has no objects, so a 404 counts as a complete list.
-// The API server authorizes a request before it routes it, so after a 403 only API discovery, which
-// every user may read, shows whether the CRD exists.
+// Returns whether a list request with this HTTP status has yielded all objects of `kind`. That also
+// holds for a custom resource whose CRD is not installed, which normally gives a 404. The API
+// server checks permissions first, so a missing CRD can give a 403 too. In that case, this looks
+// for the CRD through API discovery, which every user may read.
 bool is_list_complete(const check::StoredKind& kind, unsigned status, client::ApiServer& api,
                       client::Deadline deadline) {
   if (status == 200 || kind.group.find('.') == std::string_view::npos) return status == 200;
@@ -52,7 +53,7 @@ std::set<std::string> namespaces_to_list(const check::StoredKind& kind, const Sc
 }
 
 // Lists all needed objects into `objects`, and returns the error messages. A 403 for an optional
-// kind is not an error, because the RBAC roles of earlier releases do not include those kinds.
+// kind is not an error, because the RBAC roles from older releases of our chart lack those kinds.
 Lines list_all_objects(client::ApiServer& api, const ScanCommand& command,
                        check::StoredObjects& objects, Progress& progress) {
   const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;

@@ -15,7 +15,7 @@
 
 namespace tempo_admission::app {
 
-// The record of written Events is kept only in memory, so a restart writes them again.
+// Remembers only in memory which Events it has written, so they are written again after a restart.
 class FindingEvents {
  public:
   FindingEvents(std::chrono::milliseconds renewal_interval, WriteCounters& counters)

@@ -58,8 +58,8 @@ class ReportResults {
   [[nodiscard]] nlohmann::json take() { return std::move(results_); }
 
  private:
-  // Policy Reporter announces each new ID, so it must not change when a finding moves to another
-  // line.
+  // Returns an ID that stays the same when a finding moves to another line, because the Policy
+  // Reporter tool sends a notification for each new ID.
   std::string make_result_id(const std::string& finding_key) {
     constexpr std::size_t digits = 20;
     return crypto::sha256_hex(uid_ + finding_key + '#' + std::to_string(repeats_[finding_key]++))
@@ -75,7 +75,8 @@ class ReportResults {
 // `fail`.
 nlohmann::json build_report_results(const CheckResult& result, const std::string& uid) {
   ReportResults results(uid);
-  // The summary can hold only numbers, so if those are lower bounds, the first result states that.
+  // If the check stopped early, the counts in the summary are only lower bounds. The summary can
+  // hold only numbers, so the first result states this caveat.
   const auto is_cut = [](const ReportedFinding& reported) {
     return reported.finding.omitted && reported.finding.omitted->is_cut;
   };

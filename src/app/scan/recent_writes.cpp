@@ -31,8 +31,8 @@ bool is_refusal_event(const kube::Object& event) {
                    {refusal_event::refused, refusal_event::would_refuse});
 }
 
-// Anyone can forge such an Event, so the names and the number of violations are limited to what the
-// webhook itself would write.
+// Returns a group for each violation that the Event lists. Anyone can forge such an Event, so the
+// length of names and the number of violations are capped, as the webhook itself caps them.
 std::set<RecentWrites::Group> parse_event_groups(const kube::Object& event) {
   const kube::JsonValue object = event.json()["involvedObject"];
   RecentWrites::Group group;

@@ -25,8 +25,8 @@
 namespace tempo_admission::app {
 namespace {
 
-// The first API is preferred: Kyverno writes it by default, and `kubectl get policyreports` shows
-// it.
+// wgpolicyk8s.io is preferred, because Kyverno writes it by default and `kubectl get policyreports`
+// shows it.
 constexpr check::StoredKind wg_policy_api{"wgpolicyk8s.io", "PolicyReport", "policyreports",
                                           "v1alpha2"};
 constexpr check::StoredKind open_reports_api{"openreports.io", "Report", "reports", "v1alpha1"};
@@ -70,8 +70,8 @@ class ClusterReports {
                    .body = serialize_policy_report(report)});
   }
 
-  // Deletes the reports that list() found and put() did not match, except those about objects of
-  // `unknown_kinds`, which the scan could not list.
+  // Deletes the reports that list() found and create_or_update() was not called for. Reports about
+  // objects of `unknown_kinds` are kept, because the scan could not list those objects.
   void delete_stale_reports(const std::set<std::string>& unknown_kinds) {
     for (const auto& [path, report] : unmatched_reports_)
       if (!unknown_kinds.contains(report.object_kind))

@@ -28,7 +28,7 @@ FindingCounts count_findings(const check::CheckResult& result) {
   };
   for (const check::ReportedFinding& reported : result.findings) {
     const Diagnostic& diagnostic = reported.finding.what;
-    // A finding with `omitted` is a placeholder for the findings beyond the cap.
+    // The list of findings has a maximum length. A finding with `omitted` counts those cut off.
     if (const auto& omitted = reported.finding.omitted) {
       std::map<Severity, std::size_t> without_code{{Severity::error, omitted->errors},
                                                    {Severity::warning, omitted->warnings}};
@@ -36,7 +36,8 @@ FindingCounts count_findings(const check::CheckResult& result) {
         count(kind.second, kind.first, number);
         without_code[kind.second] -= number;
       }
-      // A series with the placeholder's own code signals that the other counts are lower bounds.
+      // If the check stopped early, the counts are only lower bounds. To signal that, count one
+      // warning under the code of this summary finding.
       if (omitted->is_cut) ++without_code[Severity::warning];
       for (const auto& [severity, number] : without_code) count(severity, diagnostic.code, number);
     } else {

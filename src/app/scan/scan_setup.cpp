@@ -53,8 +53,8 @@ bool matches_installed_policy(const ScanSetup& setup, const InstalledPolicy& ins
                                      installed.webhook.objects.requirements);
 }
 
-// If the namespace's labels cannot be read, a selector on labels is assumed to exclude the
-// namespace.
+// Describes the policy rules whose objects are not sent to the webhook from the namespace `name`.
+// If its labels cannot be read, any selector on labels is assumed to exclude the namespace.
 Lines fetch_unsent_rules_in_namespace(const std::string& name,
                                       const policy::Policy& installed_policy,
                                       const UnsentRules& unsent, ScanSetup& setup) {
@@ -71,7 +71,8 @@ Lines fetch_unsent_rules_in_namespace(const std::string& name,
   return unsent_rules_in_namespace(installed_policy, unsent, stored.labels());
 }
 
-// Marks the namespaces from which the API server does not send some rule's objects to the webhook.
+// Sets `has_unsent_rule` for each namespace in which the policy selects objects that the API server
+// does not send to the webhook.
 void mark_unsent_rules(const policy::Policy& installed_policy, const UnsentRules& unsent,
                        ScanSetup& setup, check::StoredReport& scan) {
   if (unsent.lines.empty() && unsent.left_out.empty()) return;

@@ -15,9 +15,9 @@
 namespace tempo_admission::app {
 namespace {
 
-// Only a 404 with a Kubernetes Status counts, because a 404 from a proxy proves nothing about the
-// ConfigMap. A Status without a reason is judged by its code, as in IsNotFound() of
-// k8s.io/apimachinery.
+// Returns whether the response is a 404 with a Kubernetes Status body. A 404 from a proxy proves
+// nothing about the ConfigMap. If the Status has no `reason`, its `code` decides, as in
+// IsNotFound() of k8s.io/apimachinery.
 bool is_not_found_status(const client::Response& response) {
   if (response.status != 404) return false;
   kube::JsonReader reader;

@@ -41,8 +41,8 @@ constexpr std::array<std::string_view, read_result_names.size()> read_failures{
 
 }  // namespace
 
-// A reader thread fills the order while a server worker waits for it. Either one may drop its
-// reference first.
+// The pending fetch of the ConfigMaps for one admission review. A reader thread does the fetch
+// while a server worker waits for it. Either thread may drop its reference first.
 class ConfigMapReader::Order {
  public:
   Order(Wanted wanted, std::function<void()> on_done, ConfigMapReader& reader)
@@ -147,8 +147,8 @@ void ConfigMapReader::run_worker(const std::stop_token& stop) {
   }
 }
 
-// Waits until an order is queued and its memory can be reserved. Returns null once the reader is
-// being destroyed.
+// Waits until a fetch is queued and `max_bytes_per_order` can be reserved for it, and returns that
+// fetch. Returns null once the reader is being destroyed.
 auto ConfigMapReader::wait_for_order(const std::stop_token& stop) -> std::shared_ptr<Order> {
   std::unique_lock lock(mutex_);
   const auto can_begin = [this] {

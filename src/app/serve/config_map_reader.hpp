@@ -26,7 +26,7 @@ namespace tempo_admission::app {
 // the reader, and the reader must outlive every `Order`.
 class ConfigMapReader {
  public:
-  // docs/limits.md lists these.
+  // These limits are documented in docs/limits.md.
   static constexpr std::size_t thread_count = 4;
   static constexpr std::size_t max_orders = 1024;  // waiting for a free thread
   static constexpr std::size_t max_bytes_per_order = std::size_t{8} << 20;
@@ -43,12 +43,12 @@ class ConfigMapReader {
   ConfigMapReader(client::ClusterAccess access, std::chrono::milliseconds timeout,
                   ReadCounters& counters, Log& log);
 
-  // Returns the deadline for queueing and reading. It leaves at least half of the review's
-  // remaining time for the checks.
+  // Returns the deadline for fetching the ConfigMaps, including the wait in the queue. It leaves at
+  // least half of the admission review's remaining time for the checks.
   [[nodiscard]] client::Deadline deadline_within(client::Deadline review_deadline) const;
 
-  // Queues an order and returns at once. `on_done` is called on any thread when the order is
-  // finished or rejected, possibly after the deadline. Returns null if the queue is full.
+  // Queues a fetch of `wanted` and returns at once. `on_done` is called on any thread when the
+  // fetch is finished or rejected, possibly after the deadline. Returns null if the queue is full.
   [[nodiscard]] std::shared_ptr<Order> place(const Wanted& wanted,
                                              const std::function<void()>& on_done);
 

@@ -115,8 +115,8 @@ void RefusalEvents::record(const Refusal& refusal) {
   record_failure(WriteResult::dropped, "too many Events are waiting");
 }
 
-// Repeats are dropped, because raising an Event's count would need permission to patch Events. The
-// refusal metrics still count them.
+// Returns whether the same Event was written recently. The caller drops such a repeat, because
+// raising an Event's count would need permission to patch Events. The metrics still count it.
 bool RefusalEvents::is_repeat(const Event& event) {
   if (const auto now = client::Deadline::clock::now(); now >= digests_expire_at_) {
     written_digests_.clear();
@@ -156,8 +156,8 @@ std::optional<RefusalEvents::Event> RefusalEvents::wait_for_event(const std::sto
   return event;
 }
 
-// Opens a new connection for each Event, which also reloads the CA. Events are rare, so an idle
-// connection may have died, and a POST would not be retried.
+// Opens a new connection for each Event, which also reloads the CA. Events are rare, so a
+// connection that was kept open might have died, and the HTTP client does not retry a POST.
 ApiResponse RefusalEvents::send(client::Request event) const {
   auto api = client::ApiServer::open(access_);
   if (!api) return tl::unexpected(client::Failure{.message = api.error().message});

@@ -34,8 +34,8 @@ void add_violations(const policy::Finding& reason, Refusal& refusal) {
   for (const std::string& tenant : reason.losing_tenants) add_for_tenant(tenant);
 }
 
-// Picks one code for each tenant, so that the sum over a tenant's series is its number of refused
-// writes. For the same reason, the empty tenant name is kept only if there is no other.
+// Picks one code for each tenant, so that a refused write adds exactly 1 to that tenant's counters.
+// Violations without a tenant are counted only if the write has none with a tenant.
 std::map<std::string, std::string> first_code_by_tenant(const Refusal& refusal) {
   std::map<std::string, std::string> codes;
   for (const Violation& violation : refusal.violations)
@@ -95,7 +95,8 @@ void RefusalCounters::count_by_code(const Refusal& refusal) {
   }
 }
 
-// Rules select only a few kinds, so neither the kind nor the code can add series without bound.
+// The labels `kind` and `code` are never replaced with "_other", because they have few values: the
+// policy's rules select only a few kinds, and the set of codes is fixed.
 void RefusalCounters::count_by_tenant(const Refusal& refusal) {
   const kube::AdmissionRequest& request = *refusal.request;
   for (const auto& [tenant, code] : first_code_by_tenant(refusal)) {

@@ -27,7 +27,8 @@ struct Violation {
   friend auto operator<=>(const Violation&, const Violation&) = default;
 };
 
-// Points into the `Admission`, which must outlive it.
+// A write that the webhook refuses or would refuse. It points into the `Admission`, which must
+// outlive it.
 struct Refusal {
   const kube::AdmissionRequest* request;
   Outcome outcome;  // denied or would_deny
@@ -36,8 +37,9 @@ struct Refusal {
   std::set<Violation> violations = {};
 };
 
-// Returns nullopt unless the write is refused or would be. A write is reported only in the last
-// admission phase that it reaches, so that it is counted once.
+// Returns the refusal if the write is refused, or would be in `enforce` mode, and otherwise
+// nullopt. An allowed write passes both admission phases, so to count it once, the mutating phase
+// returns nullopt for it.
 [[nodiscard]] std::optional<Refusal> refusal_in(kube::Phase phase,
                                                 const admission::Admission& admission);
 
@@ -53,8 +55,8 @@ struct Refusal {
 // Thread-safe.
 class RefusalCounters {
  public:
-  // The maximum number of series of each of the two counters. Beyond it, the names in a new series
-  // are replaced with "_other".
+  // Bounds the cardinality of each of the two Prometheus counters. Once a counter has this many
+  // series, a new series gets "_other" as its namespace, object and tenant.
   static constexpr std::size_t max_named_series = 1000;
 
   void count(const Refusal& refusal);

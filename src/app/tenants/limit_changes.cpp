@@ -47,7 +47,7 @@ void keep_only_loss_findings(const TenantsCommand& command, CheckReport& report)
   for (CheckResult& result : report.results) std::erase_if(result.findings, is_irrelevant);
 }
 
-// Suppressed findings count too, because a loss that the policy confirms still deletes traces.
+// Suppressed findings count too: a suppression only confirms that the user intends the deletion.
 TenantsLosingTraces find_tenants_losing_traces(const CheckReport& report) {
   TenantsLosingTraces losing_tenants;
   for (const CheckResult& result : report.results) {
@@ -97,7 +97,7 @@ class LimitChanges {
   }
 
  private:
-  // A note that both states have is printed only once.
+  // Prints the notes from before and after the change. A note that both have is printed only once.
   void print_installation_notes(const TenantLimits& before, const TenantLimits& after) const {
     for (const std::string& note : before.notes)
       if (!after.notes.contains(note))
@@ -176,8 +176,8 @@ OrderedJson access_changes_as_json(const check::Comparison& comparison) {
   return lists;
 }
 
-// Returns the installations that have losses, except those with a loss whose message cannot list
-// all of its tenants.
+// Returns the installations whose findings about lost traces list every affected tenant by name. A
+// finding lists at most `max_tenants_in_loss` tenants.
 std::set<std::string> installations_with_fully_listed_losses(
     const std::vector<OrderedJson>& losses) {
   std::set<std::string> locations;
@@ -188,7 +188,8 @@ std::set<std::string> installations_with_fully_listed_losses(
   return locations;
 }
 
-// A retention change is omitted if the message of a loss already covers it.
+// Prints the findings about lost traces, and then the changed limits. A change of retention is
+// omitted if one of those findings already describes it.
 void print_as_list(const std::vector<OrderedJson>& losses, const std::vector<OrderedJson>& changes,
                    bool always_show_location, const TenantsCommand& command) {
   const std::set<std::string> fully_listed = installations_with_fully_listed_losses(losses);

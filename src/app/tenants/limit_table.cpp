@@ -57,8 +57,8 @@ std::string limit_json(const std::string& path, const Limit& limit) {
   return out.take();
 }
 
-// Streams the output tenant by tenant. A limit that is shared with the previous tenant is not
-// encoded again.
+// Streams the output tenant by tenant. If a tenant shares a `Limit` object with the previous
+// tenant, its JSON is reused.
 void print_json(const std::vector<TenantLimits>& installations, const TenantsCommand& command) {
   TextBuffer out;
   JsonWriter json(out);

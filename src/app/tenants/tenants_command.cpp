@@ -66,8 +66,9 @@ bool matches_any_file(const std::string& path) {
   return is_pattern && find_files({path}, Searched::directories).failures.empty();
 }
 
-// Looks up the command's paths inside the --base directory. If none of them exists there, the base
-// is treated as the old version of the first path.
+// Opens the --base directory, which has the files from before the change. If one of the command's
+// paths exists inside it, it mirrors the working directory. Otherwise it is taken to be the old
+// version of the first path.
 BaseTree open_base_tree(CheckCommand& command) {
   const auto is_in_base = [&](const std::string& path) {
     return matches_any_file(command.base + '/' + path);
@@ -77,13 +78,13 @@ BaseTree open_base_tree(CheckCommand& command) {
   return BaseTree::open_for_first_path(command);
 }
 
-// JSON output includes the settings itself, so it gets no header.
+// Prints which repository settings are in use, except in JSON output, which has a member for them.
 void print_settings_header(const TenantsCommand& command) {
   if (command.format != ReportFormat::json) print_document(with_settings({}, command));
 }
 
-// Of the `fail-on` values in the repository's settings, only `loss` applies here. The others are
-// intended for `check`.
+// Applies the repository's settings file to the command. Of the file's `fail-on` values, only
+// `loss` applies to `tenants`. The others are intended for `check`.
 Result<void, Lines> apply_settings_to_tenants(TenantsCommand& command) {
   if (command.reads_cluster) return {};
   auto applied = apply_settings(command, open_base_tree);

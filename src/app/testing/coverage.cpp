@@ -18,9 +18,9 @@ namespace {
 
 using policy::PolicyPart;
 
-// Finds the exercised parts by bisection: it removes many parts at once, and splits them in half
-// only for the tests whose outcome changed. A test depends on few parts, so the number of its runs
-// is logarithmic in the number of parts.
+// Finds the parts of a policy (rules, limits and so on) that the tests cover, by bisection. It
+// removes many parts at once and reruns the tests. Only the tests whose outcome changed are run
+// again for each half. A test depends on few parts, so it runs a logarithmic number of times.
 class CoverageSearch {
  public:
   CoverageSearch(const policy::Policy& tested, const ReadyPolicy& ready,
@@ -72,8 +72,8 @@ Lines unexercised_parts(const policy::Policy& tested, const ReadyPolicy& ready,
   runs.reserve(tests.size());
   for (const FinishedTest& run : tests) runs.push_back(&run);
 
-  // Exceptions are searched separately. If one were removed together with the limit that it
-  // relaxes, no test would notice.
+  // Exceptions, such as a higher maximum for one tenant, are searched separately. If an exception
+  // were removed together with the restriction that it relaxes, no test would notice.
   std::vector<const PolicyPart*> restrictions;
   std::vector<const PolicyPart*> exceptions;
   for (const PolicyPart& part : parts)

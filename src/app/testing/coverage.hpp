@@ -16,8 +16,8 @@ struct FinishedTest {
   admission::TestOutcome outcome;
 };
 
-// Returns the names of the policy's parts that no test depends on. `tested` is `ready.policy`,
-// capped at the webhook's mode.
+// Returns the names of the policy's elements, such as rules and limits, that could be removed
+// without any test noticing. `tested` is `ready.policy` with the webhook's --mode applied.
 [[nodiscard]] Lines unexercised_parts(const policy::Policy& tested, const ReadyPolicy& ready,
                                       const std::vector<FinishedTest>& tests,
                                       std::chrono::sys_seconds now);

@@ -7,8 +7,9 @@
 
 namespace tempo_admission::app {
 
-// Returns "expected" and "got" lines for each mismatch, or nothing if the test passes. A value that
-// `policy` reads from a file is not printed.
+// Returns "expected" and "got" lines for each mismatch, or nothing if the test passes. An
+// annotation value that the policy reads from a file may be secret, so the file's name is shown
+// instead.
 [[nodiscard]] Lines unmet_expectations(const policy::PolicyTest& test,
                                        const admission::TestOutcome& outcome,
                                        const ReadyPolicy& policy);

@@ -71,7 +71,8 @@ class TestSuite {
     return file + ':' + std::to_string(position.line) + ": ";
   }
 
-  // A plain policy file does not set the webhook's mode, so it is tested as enforcing.
+  // Records a test failure unless the webhook's mode is `expected_mode`. A plain policy file does
+  // not set that mode, and counts as `enforce`.
   void require_mode(policy::Mode expected_mode, const std::string& location) {
     const auto mode = webhook_mode(chosen_policy_, ready_);
     const std::string actual(!mode && ready_.chart

@@ -169,8 +169,8 @@ Html unselected_section(const CheckReport& report) {
                         reasons_table(rows));
 }
 
-// The annotations are in the patch if the rule enforces. For other modes, and for a stored Service,
-// they are in the findings.
+// Lists the annotations that the Service would get. They are in `service.patch` if the rule's mode
+// is `enforce`. In other modes, and for a Service found by a scan, they are in the findings.
 std::string format_pending_annotations(const CheckResult& service) {
   std::set<std::string> annotations;
   for (const auto& [key, value] : check::annotations_in(service.patch))
@@ -246,8 +246,8 @@ Html closing_sections(const CheckReport& report, const Summary& summary,
              tenants.others);
 }
 
-// Puts a short list of writes before `details` and a long one after it, so that it does not push
-// the tenants several screens down on a phone.
+// Returns `details` together with the section about refused writes. A short section comes first. A
+// long one comes last, so that on a phone it does not push the tenants several screens down.
 Html add_recent_writes_section(const Html& details, const RecentWrites& writes) {
   constexpr std::size_t max_rows_above_tenants = 3;
   const Table rows = recent_writes_table(writes);

@@ -18,7 +18,7 @@ using check::BoundedTable;
 using check::BoundedTenant;
 using RangeStatus = BoundedLimit::RangeStatus;
 
-// report.css draws the cap's mark at this fraction of the bar's full width.
+// report.css draws the mark for the policy's maximum at this fraction of the bar's full width.
 constexpr double cap_mark_position = 0.6;
 
 // The text repeats the meaning of the bar's colour, for printouts and for colour-blind readers.

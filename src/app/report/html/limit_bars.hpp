@@ -1,4 +1,4 @@
-// Draws the limits of one installation's tenants as bars, with a mark at the policy's cap.
+// Draws the Tempo limits of each tenant as bars, with a mark at the maximum that the policy allows.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +17,8 @@ inline constexpr const char* bar_legend =
 [[nodiscard]] bool violates_a_bound(const check::BoundedTenant& tenant);
 [[nodiscard]] bool has_known_limit(const check::BoundedTenant& tenant);
 
-// All tenants of the table share one scale for each limit. The table must outlive this object.
+// Draws the bars for one installation. Bars for the same limit use the same scale, unless the
+// policy sets a maximum, which then determines the scale. The table must outlive this object.
 class LimitBars {
  public:
   explicit LimitBars(const check::BoundedTable& table);

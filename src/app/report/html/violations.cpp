@@ -22,7 +22,7 @@
 namespace tempo_admission::app {
 namespace {
 
-// These limits keep a printout to a few pages, however many tenants there are.
+// Tenants beyond these counts are collapsed, which keeps a printout to a few pages.
 constexpr std::size_t max_unfolded_violators = 20;
 constexpr std::size_t max_unfolded_others = 12;
 
@@ -48,8 +48,8 @@ std::string redacted_tenant_name(const Diagnostic& diagnostic) {
   return name;
 }
 
-// The number of findings is capped, so a violating tenant may appear only in the blocked or audited
-// edits.
+// Adds the tenants in `result` that violate the policy. The list of findings may be truncated, so
+// this also looks at `blocked_edits` and `audited_edits`, which can contain further tenants.
 void add_violators(const CheckResult& result, Violators& violators) {
   for (const ReportedFinding& reported : result.findings)
     if (const Diagnostic& error = reported.finding.what; is_violation_by_tenant(error))
