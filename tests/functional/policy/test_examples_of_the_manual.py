@@ -108,7 +108,8 @@ WRITES = {
     "policy-tenants.md: tempo.yaml": (config("s3", "3.0.3"), config("local", "3.0.3"), "tenants/value-not-allowed"),
     "policy-modes.md: namespaceModes": (tenants(TYPO), tenants(TYPO, in_namespace("tempo-prod")), "overrides/unknown-field"),
     "policy-modes.md: Annotate now, and only audit the rest": (tenants(TYPO), service(), "patched"),
-    "ignoring.md: Exempting a tenant from a limit": (tenants({"shop": 50, "checkout": 100}), tenants({"shop": 51}), "tenants/above-maximum"),
+    "ignoring.md: Exempting a tenant from a limit": (
+        tenants({"shop": 50, "checkout": 100}), tenants({"shop": 51}), "tenants/above-maximum"),
     "ignoring.md: Exempting namespaces and users": (tenants(TYPO, in_namespace("sandbox")), tenants(TYPO), "overrides/unknown-field"),
     "ignoring.md: Change a severity": (tenants({"a": 5}), tenants({"a": SIZE}), "overrides/no-rate-limit"),
 }
