@@ -60,8 +60,8 @@ bool is_named_like_values(std::string_view path) {
                           : name.starts_with("values") && helm::is_in_table(parent);
 }
 
-// Values of the single-binary chart. Other charts also have a `tempo` key, so these paths count
-// only in a file that is intended as Helm values.
+// Value paths of the single-binary tempo chart. Unrelated charts also have a `tempo` key, so these
+// paths identify Tempo only if the user named the file, or its path contains "values" or "helm".
 constexpr auto single_binary_value_paths =
     std::to_array<std::string_view>({"tempo.retention", "tempo.storage", "tempo.server"});
 
@@ -124,8 +124,8 @@ bool appears_to_configure_tempo(std::string_view text, std::string_view path) {
   return declares_release || has_top_key(text, "tempo") || has_top_key(text, "overrides");
 }
 
-// Returns false for files that cannot contain Tempo's settings, such as a README, a dashboard, a
-// data source, a template helper or an Ingress.
+// Returns whether the file could contain Tempo's settings. Rules out READMEs, dashboards, data
+// sources, Helm template helpers, and objects of other kinds, such as an Ingress.
 bool may_hold_settings(const FileText& file) {
   static const RE2 kind_pattern = compile_pattern(R"((^|\n)kind: *["']?[A-Z])");
   static const RE2 settings_kind_pattern = compile_pattern(
@@ -163,8 +163,8 @@ Content classify_by_text(const FileText& file) {
   return is_named ? Content::manifests : Content::unreadable;
 }
 
-// Returns whether parsing failed because the YAML exceeds a size or complexity limit. Limits that
-// are hit while converting the tree to values have no diagnostic code.
+// Returns whether parsing failed because the YAML is too large or complex for the parser. An error
+// without a code also counts: it comes from a limit in the conversion of the parsed tree to values.
 bool is_limit_error(const Diagnostic& parse_error) {
   return parse_error.code.empty() ||
          is_one_of(parse_error.code, {code::yaml_too_large.code, code::yaml_too_many_nodes.code,
@@ -225,8 +225,8 @@ bool is_labelled_tempo(const Value& object) {
 }
 
 void add_object(const Object& object, Documents& documents, FileFacts& facts) {
-  // `check` examines these kinds together, because they make up a release's processes, files and
-  // metrics.
+  // Objects of these kinds define a release's processes, files and metrics, so the `check` command
+  // has to examine them together.
   const bool is_part_of_release =
       is_listed(object.kind,
                 "ConfigMap Secret Service ServiceMonitor Deployment StatefulSet DaemonSet "
@@ -309,8 +309,9 @@ bool has_placeholders(std::string_view file, std::string_view text) {
          has_template(text);
 }
 
-// Returns whether the file is a template. "{{" indicates one in tempo.yaml or an overrides file,
-// but Helm values and manifests may contain it literally.
+// Returns whether the file is a template. Helm values and manifests may contain a literal "{{".
+// That marker therefore counts only in tempo.yaml, in an overrides file, under "templates/", or in
+// a file with a template's extension.
 bool is_unrendered_template(const FileText& file, const FileFacts& facts) {
   if (file.chosen == Chosen::by_name && facts.content == Content::manifests) return false;
   if (has_template_ending(file.path)) return has_placeholders(file.path, file.text);
@@ -397,8 +398,8 @@ FileFacts examine_file(const FileText& file) {
   else
     facts.content = classify_unparsable_file(file, parsed.error());
   facts.references = find_addresses(name, documents);
-  // NetworkPolicies and Ingresses can protect or bypass the declared tokens without mentioning
-  // Tempo.
+  // If the file declares access tokens, also search for NetworkPolicies and Ingresses. They decide
+  // whether clients can bypass the tokens, but need not mention Tempo.
   if (has_any_word(file.text, {"tenantsByName", "access_policies", "tempo-admission.io/tenants"}))
     append(facts.linking_words, {"kind: NetworkPolicy", "kind: Ingress"});
   facts.has_variables = has_any_word(file.text, {"${"});

@@ -35,7 +35,8 @@ constexpr std::string_view harmless_values =
     "tolerations affinity serviceAccount serviceMonitor env extraEnv extraEnvFrom service "
     "priorityClassName extraObjects";
 
-// A key nested in one of these is a tenant or a setting, even if it is in `harmless_values`.
+// Keys that contain Tempo's settings. Everything below them matters, even a key that is also in
+// `harmless_values`, such as a tenant named "ingress".
 constexpr std::string_view settings_keys =
     "per_tenant_overrides overrides global_overrides structuredConfig config storage receivers";
 
@@ -143,8 +144,8 @@ class LayerReader {
   [[nodiscard]] const std::vector<std::string>& flags() const { return flags_; }
 
  private:
-  // The first path in the condition that holds a boolean decides. Source: Helm's
-  // pkg/chartutil/dependencies.go.
+  // Evaluates a dependency's `condition`, a comma-separated list of value paths. The first path
+  // that holds a boolean decides. Source: Helm's pkg/chartutil/dependencies.go.
   [[nodiscard]] bool is_condition_met(std::string_view condition) const {
     for (const auto path : split(condition, ','))
       if (const Value* value = find_path(merged_.values.merged, without_blanks_around(path)))
@@ -152,7 +153,7 @@ class LayerReader {
     return true;
   }
 
-  // If only one value is unknown, `parameter` is its name.
+  // Records why some values are unknown. Pass `parameter` if only that --set parameter is affected.
   void add_gap(Place place, std::string reason, std::string_view parameter = {}) {
     merged_.gaps.push_back({.place = std::move(place),
                             .reason = std::move(reason),
@@ -251,8 +252,8 @@ class LayerReader {
     std::erase_if(flags_,
                   [&](auto& flag) { return has_any_word(flag, {'=' + layer.parameter + '='}); });
     if (is_flag) flags_.push_back(format_set_flag(layer.parameter, value, typed_yaml));
-    // A parameter for a list item ("a[0].b") cannot be a layer, because it modifies the existing
-    // list.
+    // A parameter for a list item ("a[0].b") modifies the existing list, whereas a merged layer
+    // would replace the whole list. So only parameters without an index become layers.
     const auto name = layer.parameter.substr(0, layer.parameter.find('['));
     if (name == layer.parameter)
       return layers_.push_back(texts_.read_parameter(parameter_to_yaml(layer, typed_yaml), start));
@@ -282,8 +283,8 @@ class LayerReader {
     return std::move(result.text);
   }
 
-  // Expands the variables in all keys and strings of `value`. The tool substitutes text, so an
-  // unquoted value takes the YAML type of the result.
+  // Expands the variables in all keys and strings of `value`. The deployment tool does this before
+  // the YAML is parsed, so an unquoted `${PORT}` can become a number.
   void expand_variables_in_tree(Value& value, const Layer& layer, bool drops_quotes) {
     for (Value& item : value.items) expand_variables_in_tree(item, layer, drops_quotes);
     for (Member& member : value.members) {
@@ -304,8 +305,8 @@ class LayerReader {
       value.scalar = retyped.members[0].value.scalar;
   }
 
-  // Adds a gap for each unknown variable that is still present after the merge and may affect a
-  // setting.
+  // Reports the variables in the merged values that could not be expanded. Skips keys that cannot
+  // affect Tempo's settings.
   void add_gaps_for_unknown_variables(const Value& value, std::string_view key) {
     if (unknown_variables_.empty() || is_harmless_value_path(path_)) return;
     const auto* text = std::get_if<std::string>(&value.scalar);

@@ -84,8 +84,8 @@ Gap template_gap(const std::string& file) {
   return {.place = {file}, .reason = "is a template; render it first", .kind = GapKind::file};
 }
 
-// Adds a gap for each chart template that renders a Tempo release. Skips the templates that were
-// already recognized as Tempo's, because add_standalone_files() reports those.
+// Reports each chart template that renders a Tempo release as an unread file. Skips templates that
+// are already classified as `unrendered`, because add_standalone_files() reports those.
 void add_gaps_for_release_templates(const Repository& repository, std::vector<Gap>& unread_files) {
   for (const std::string& file : find_release_templates(repository))
     if (repository.facts_of(file).content != Content::unrendered)
@@ -114,8 +114,8 @@ bool matches_local_chart(const Gap& gap, const std::string& file, Repository& re
   return defaults != nullptr && values != nullptr && sets_only_known_keys(*defaults, *values);
 }
 
-// Adds a gap to a standalone values file that may be used after all: by a local chart with unknown
-// templates, or by an unreadable file that mentions the values file's name.
+// Marks a standalone values file as only partly known if one of `unread_files` may use it. That
+// file may belong to a local chart with unknown templates, or may mention the values file's name.
 void add_gap_if_possibly_used(std::span<const Gap> unread_files, Repository& repository,
                               Installation& installation) {
   const auto possible_user = std::ranges::find_if(unread_files, [&](const Gap& gap) {
@@ -163,8 +163,8 @@ void add_standalone_files(const Repository& repository, const std::set<std::stri
   }
 }
 
-// Returns the files that are already accounted for: those of Tempo's releases, tenant declarations,
-// and files with a `Correction` comment.
+// Returns the files that need not be reported as unrecognized uses of Tempo: the files of Tempo's
+// releases, tenant declarations, and files with a "# tempo-admission/" comment.
 std::set<std::string> collect_accounted_files(const std::vector<InstallationDraft>& drafts,
                                               const Repository& repository) {
   std::set<std::string> files;
@@ -181,8 +181,9 @@ std::set<std::string> collect_accounted_files(const std::vector<InstallationDraf
   return files;
 }
 
-// Adds the names through which other files may refer to the release or supply its values. `names`
-// must already contain the names of the sources of Tempo's charts.
+// Collects the names that link the release to other files, such as the names of the ConfigMaps that
+// hold its values. `names` must already contain the chart sources (such as OCIRepositories) that
+// provide Tempo's charts.
 void add_linking_names(const ReleaseReference& release, std::set<std::string_view>& names) {
   const auto directory = directory_of(release.origin.place.file);
   if (release.is_chart)
@@ -211,9 +212,9 @@ bool has_kind(const std::vector<Value>& documents, Words kinds) {
   });
 }
 
-// Returns why the file cannot be used as values, as a suffix for the file's name. Returns an empty
-// string for values, and for a manifest that may accompany a release, such as its Namespace. If
-// `is_last_chance`, no other file has values, so any manifest is an error.
+// Returns why the file cannot be used as Helm values, as text to append to the file's name. Returns
+// an empty string if the file is acceptable. A manifest that may accompany a release, such as its
+// Namespace, is acceptable too, unless `is_last_chance` says that no other file has values.
 std::string explain_why_not_values(const std::vector<Value>& documents, bool is_last_chance) {
   const Value& last = documents.back();
   if (is_object(last))
@@ -326,7 +327,7 @@ ValuesSurvey survey_values(std::span<const std::string> files, Documents& docume
   std::set<std::string> used_files;
   std::vector<InstallationDraft> drafts =
       find_release_installations(scopes, repository, used_files);
-  // A values file may contain anything, including a block that looks like a release of another
+  // Drops false matches: a block in a plain values file can look like a release of an unrelated
   // chart.
   std::erase_if(drafts, [&](const InstallationDraft& draft) {
     const Value* last = documents.find({draft.installation.place.file});

@@ -25,8 +25,9 @@ namespace tempo_admission::discovery {
 // Returns the text of a file in UTF-8, or nullopt if it cannot be read.
 using ReadFile = std::function<std::optional<std::string>(const std::string& file)>;
 
-// A `Position` counts lines as if all files were concatenated, so it also identifies the file. The
-// returned values and strings stay valid as long as this object lives.
+// Line numbers in a `Position` run on from one file to the next, as if all files were concatenated.
+// place() converts them back to a file and a line. The returned values and strings stay valid until
+// this object is destroyed or its cache is cleared.
 class Documents {
  public:
   using Parsed = Result<std::vector<yaml::Value>, Diagnostic>;
@@ -46,7 +47,8 @@ class Documents {
   void add(const std::string& file, std::string_view text, std::uint32_t lines_before = 0);
 
   [[nodiscard]] std::optional<std::string_view> text(const std::string& file);
-  // Returns the file's YAML documents as helm::Texts::read() parses them, or the error.
+  // Returns the file's YAML documents or the parse error. Kubernetes objects come first, and all
+  // other documents are merged into the last one.
   [[nodiscard]] const Parsed& parsed(const std::string& file);
   // Parses the YAML documents that are embedded in a string value, such as a ConfigMap's key.
   [[nodiscard]] const Parsed& parse_embedded(const yaml::Value& string,

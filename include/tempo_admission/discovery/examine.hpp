@@ -11,14 +11,15 @@
 
 namespace tempo_admission::discovery {
 
-// A cheap filter that does not parse the file. Returns false for most files that are unrelated to
-// Tempo and contain none of `words`. `path` is relative to the directory being searched.
+// Decides cheaply, without parsing, whether a file is worth examining. Accepts files that may be
+// related to Tempo or contain one of `words`, and rejects most others. `path` is relative to the
+// directory being searched.
 [[nodiscard]] bool may_concern_tempo(std::string_view path, std::string_view text,
                                      std::span<const std::string> words);
 
-// How a file came to be checked. A file that the user names explicitly is assumed to belong to
-// Tempo, so less evidence is needed to classify it. Without any evidence, it is treated as
-// manifests.
+// Whether a directory search found the file, or the user named it. A named file is assumed to
+// belong to Tempo, so weaker signs are enough to classify it. With no signs at all, it is treated
+// as Kubernetes manifests.
 enum class Chosen : bool { by_search, by_name };
 
 struct FileText {

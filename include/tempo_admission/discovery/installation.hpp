@@ -22,8 +22,8 @@
 
 namespace tempo_admission::discovery {
 
-// The tool that declares an installation. The last three values are for standalone files that
-// nothing refers to.
+// The tool that declares an installation. `values`, `config` and `overrides` are not tools: they
+// mark a standalone file of that kind, which no release or container refers to.
 enum class Tool : std::uint8_t {
   flux,
   argo_cd,
@@ -53,9 +53,9 @@ enum class Tool : std::uint8_t {
   return names[static_cast<std::size_t>(tool)];
 }
 
-// The kind of a file. `other` means that the file is not Tempo's, or only refers to other files.
-// `unrendered` (a template) and `unreadable` (invalid YAML) are used only for files that appear to
-// be Tempo's.
+// The kind of a file. `config` is a tempo.yaml. `other` is a file that is unrelated to Tempo or
+// only refers to other files. A file that appears to be Tempo's is `unrendered` if it is a
+// template, and `unreadable` if it is invalid YAML.
 enum class Content : std::uint8_t {
   other,
   manifests,
@@ -72,7 +72,7 @@ struct Release : helm::Release {
   // The `condition` of each chart dependency on the way to Tempo's chart. A condition is a
   // comma-separated list of value paths that can disable the dependency.
   std::vector<std::string> conditions = {};
-  // If the chart is not known, this is its path in another repository, such as "charts/tempo".
+  // The path of an unidentified chart in its source repository, such as "charts/tempo".
   std::string chart_directory = {};
 };
 
@@ -91,7 +91,7 @@ struct WorkloadContainer {
   Place place;
   std::string image = {};
   std::string tag = {};         // empty unless it is a version
-  TempoContainer process = {};  // includes the ports that clients are sent to
+  TempoContainer process = {};  // its flags, environment, volumes and exposed ports
   std::vector<Mount> mounts = {};
   std::map<std::string, Place> probe_places = {};  // by Probe::key
   std::set<std::string> labels = {};               // the pod's labels, as "KEY=VALUE"
@@ -99,7 +99,8 @@ struct WorkloadContainer {
 
 // A file, or a key of a ConfigMap or Secret, that an installation reads.
 struct TempoFile {
-  // `Content::other` marks an object that is merely mounted, or belongs to the same release.
+  // `Content::other` means that the object is mounted or belongs to the same release, but is not
+  // known to be tempo.yaml or the overrides file.
   Content kind = Content::other;
   std::string file;
   std::string object = {};          // "ConfigMap/tempo", as in the manifest; empty for a whole file
@@ -117,7 +118,8 @@ struct TempoFile {
   friend bool operator==(const TempoFile&, const TempoFile&) = default;
 };
 
-// An overrides file that a tempo-tenants release renders and that Tempo's containers mount.
+// An overrides file with tenant limits that Tempo's containers mount at `path`. A release of the
+// tempo-tenants chart renders the file into `config_map`.
 struct MountedLimits {
   std::string path;
   std::string config_map;
@@ -135,7 +137,8 @@ struct ChartRecipe {
   std::string name = {};
   std::string namespace_name = {};
   Release release = {};
-  std::vector<Gap> gaps = {};  // excludes the gaps about an unknown chart
+  // reasons why the release is only partly known, apart from an unknown chart
+  std::vector<Gap> gaps = {};
 };
 
 // The inputs needed to run kustomize or Compose.
@@ -148,7 +151,7 @@ struct BuildRecipe {
   std::optional<Address> options = {};
   std::string directory = {};
   std::shared_ptr<const Variables> variables = {};
-  std::vector<Gap> gaps = {};  // gaps that rendering does not resolve
+  std::vector<Gap> gaps = {};  // the unknowns that remain even after the tool has run
 };
 
 struct Installation {
@@ -157,16 +160,20 @@ struct Installation {
   std::string name = {};           // the name of the release or workload
   helm::ChartVersion chart = {};   // as far as it is known
   std::string resource_kind = {};  // for tempo-operator: TempoStack or TempoMonolithic
-  // The containers' image tag, or the version from a `Correction` comment. Empty if the chart
-  // determines the version, or if it is unknown.
+  // The containers' image tag, or the version from a "# tempo-admission/tempo-version" comment.
+  // Empty if the chart determines the version, or if it is unknown.
   std::string tempo_version = {};
   std::optional<Release> release = {};  // if set, `readers` and `files` come from the chart
   // The containers that run Tempo and read its files. Empty for a standalone file.
   std::vector<WorkloadContainer> readers = {};
   std::vector<TempoFile> files = {};
-  bool needs_rendering = false;  // a release of a chart whose templates are unknown
-  bool is_rendered = false;    // Helm's output is checked instead, except for the checks on values
-  bool has_variables = false;  // a file that no known container reads has variables
+  // True for a release of a chart whose templates are not built into this program.
+  bool needs_rendering = false;
+  // True if Helm has rendered this release. Its output is then checked in place of the release, and
+  // only the checks on the values themselves still run.
+  bool is_rendered = false;
+  // True if one of the files contains "${", and no known container shows whether Tempo expands it.
+  bool has_variables = false;
   std::vector<Gap> gaps = {};  // empty if the installation is fully known
   std::optional<ChartRecipe> recipe = {};
   std::shared_ptr<const BuildRecipe> build = {};  // shared by all installations of the build
@@ -175,13 +182,16 @@ struct Installation {
   // The contents of the overrides file that tempo.yaml refers to. Empty if the file is unknown or
   // in a Secret.
   std::string overrides = {};
-  // For a Helm release, this holds only one endpoint with the release's name until
-  // find_release_services() completes it.
+  // The Services through which Tempo is reached. A Helm release starts with one placeholder
+  // endpoint that has the release's name. find_release_services() derives the real Services from
+  // it.
   ExposedServices exposed = {};
-  // The location of the `Render` that produced this installation, or whose output is checked
-  // instead of it.
+  // With --render, the "FILE:LINE" that identifies a `Render` (a Helm, kustomize or Compose job).
+  // This installation was either found in that job's output, or is replaced by the output.
   std::string render = {};
-  std::vector<MountedLimits> mounted_limits = {};  // tempo.yaml determines which one is read
+  // Mounted overrides files from tempo-tenants releases. Tempo reads only the one that tempo.yaml
+  // refers to.
+  std::vector<MountedLimits> mounted_limits = {};
   Provisioning provisioning = {};
   // For tempo-operator: the storage Secret as "Secret/NAME", and a fingerprint of each of its keys
   // if the Secret is among the files.

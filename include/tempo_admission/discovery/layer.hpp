@@ -22,8 +22,9 @@ struct Address {
     std::shared_ptr<const Address> patch = {};  // applied with kustomize's semantics
   };
   std::string file;
-  // The document's index. Kubernetes objects come first, followed by all other documents merged
-  // into one. nullopt selects the last document, which holds the values of a values file.
+  // The document's index in Documents::parsed(), which puts Kubernetes objects first and merges all
+  // other documents into one at the end. nullopt selects the last document, so it selects the
+  // values in a values file.
   std::optional<std::size_t> document = {};
   std::vector<Step> steps = {};
 
@@ -58,8 +59,8 @@ struct Layer {
   // --set-string. `infer_unless_quoted` is Flux's rule: like --set, but a quoted value is a string.
   enum class Typing : std::uint8_t { infer, string, infer_unless_quoted };
   Address address;
-  // Values that a script or Terraform file has inline, at `line`. If set, `address` holds only the
-  // file.
+  // The values themselves, if they are written inline in a script, a Terraform file or a kustomize
+  // literal. `address` then holds only that file's name, and `line` is where the text starts.
   std::optional<std::string> text = {};
   std::uint32_t line = 0;
   std::string parameter = {};  // for --set: the path of the value to set

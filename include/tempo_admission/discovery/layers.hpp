@@ -15,11 +15,12 @@ namespace tempo_admission::discovery {
 struct MergedValues {
   helm::ReleaseValues values;
   bool is_enabled = true;             // false if a dependency's condition disables the chart
-  std::vector<Gap> gaps = {};         // gaps found while merging the values
+  std::vector<Gap> gaps = {};         // reasons why some values are unknown
   std::vector<std::string> failures;  // "FILE:LINE:COLUMN: why values cannot be read"
 };
 
-// The values borrow from `documents`, which must have all files of the layers.
+// Merges the release's layers. `documents` must be able to read every layer's file, and must
+// outlive the result.
 [[nodiscard]] MergedValues merge_values(const Release& release, Documents& documents);
 
 // Returns the release's parameters as --set and --set-string flags for Helm. Flags are needed

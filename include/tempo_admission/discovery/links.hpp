@@ -1,4 +1,5 @@
-// Resolves network addresses to the installations that they point to. Does not check the links.
+// Resolves network addresses, such as a data source's URL, to the Tempo installations that they
+// point to. Reporting wrong addresses is left to the caller.
 #pragma once
 
 #include <span>
@@ -12,7 +13,7 @@
 
 namespace tempo_admission::discovery {
 
-// A release after its chart has been applied to its values.
+// A Helm release with its merged values, and the files that its chart generates from them.
 struct RenderedRelease {
   const Installation& installation;
   const helm::ReleaseValues& values;

@@ -1,5 +1,5 @@
-// Resolves a name that several directories define, such as one directory for each cluster, to the
-// definition in the closest file.
+// Resolves ambiguous names by file location. If several directories define the same name, such as
+// one directory for each cluster, the definition closest to the referring file wins.
 #pragma once
 
 #include <cstddef>
@@ -13,9 +13,9 @@
 
 namespace tempo_admission::discovery {
 
-// Returns a score that is higher the closer two files are. The number of common parent directories
-// counts most, then whether the files are in the same directory, and last how many of the remaining
-// directory names match, as in "config/prod" and "deploy/prod".
+// Scores how close two files are in the directory tree; higher means closer. The number of common
+// parent directories counts most. Among ties, files in the same directory win. Next come paths with
+// more directory names in common, such as "prod" in "config/prod" and "deploy/prod".
 [[nodiscard]] std::size_t path_closeness(std::string_view a, std::string_view b);
 
 // Returns whether two files are in the same directory, or one file's directory contains the

@@ -55,7 +55,8 @@ struct AddressReference {
   bool may_name_tenant = false;
   std::string path = {};              // the path of the URL
   std::optional<bool> uses_tls = {};  // for an exporter; nullopt if unknown
-  // A `service` reference selects each `prometheus` reference that has all of the service's labels.
+  // For `service`, the selector. For `prometheus`, the server's labels. A service leads to every
+  // server that has all labels of the selector.
   std::set<std::string> labels = {};
   WriteReceiver receiver = {};
 };
@@ -69,12 +70,13 @@ struct ServiceEndpoint {
   // Maps each Service port to its target port, or to 0 if the target is not one of Tempo's ports.
   std::map<std::int64_t, std::int64_t> targets = {};
   std::int64_t pods = 1;
-  // Set if only Tempo's other chart would create a Service with this name. It then describes the
-  // Service to use instead.
+  // Set for a Service that does not exist, but that a client may use by mistake because the other
+  // Tempo chart (single binary or distributed) would create it. Holds the correct Service names for
+  // a hint.
   std::string suggested_service = {};
   // The remaining members describe the installation behind the Service.
   Place place = {};
-  bool is_known = false;  // false if missing information could change these members
+  bool is_known = false;  // false if unknown values or patches could change the members below
   std::map<std::int64_t, AddressUse> listeners = {};  // the known listeners, by port
   bool needs_tenant = false;
   bool has_tokens = false;                  // tokens are declared for the gateway
@@ -88,7 +90,8 @@ struct ExposedServices {
   std::vector<ServiceEndpoint> endpoints = {};
   // Also includes the memberlist ring, if the ring has no cluster label.
   std::vector<AddressReference> addresses = {};
-  bool is_known = false;   // no missing information could change tempo.yaml
+  // true if tempo.yaml was found, and no unknown values or patches affect it
+  bool is_known = false;
   bool is_output = false;  // read from the rendered output of a tool
 };
 
@@ -99,7 +102,8 @@ struct ExternalReferences {
   // mount it.
   std::map<std::string, std::set<std::string>> mounted = {};
   std::set<std::string> service_names = {};  // the Services that are defined in manifests
-  // The "files" are objects stored in one cluster, so they have no line numbers.
+  // True if the input is objects from a live cluster. A `Place` then has an object's name as its
+  // file, and no meaningful line.
   bool is_one_cluster = false;
 };
 

@@ -1,5 +1,5 @@
-// Types that describe whether declared tokens and limits take effect in a Tempo installation. They
-// own their data.
+// Types that describe whether the access tokens and limits that a user declares for tenants take
+// effect in a Tempo installation. The types own their data.
 #pragma once
 
 #include <cstdint>
@@ -15,9 +15,11 @@ namespace tempo_admission::discovery {
 // An object that affects access to Tempo or its limits. It comes from a manifest, or is derived
 // from a chart's values.
 struct AccessObject {
-  // A `declaration` defines tokens for the gateway. A `gateway` uses the tokens' passwords, and
-  // `gateway_rules` is a gateway that also has all the rules of gateway-values.yaml. An
-  // `open_policy` is a NetworkPolicy that allows traffic from everywhere.
+  // - `declaration`: declares tenants and their access tokens, for the nginx gateway to check.
+  // - `limits`: a ConfigMap with the tenants' overrides.
+  // - `gateway`: an nginx gateway that uses the tokens' passwords.
+  // - `gateway_rules`: such a gateway that also has all the rules in gateway-values.yaml.
+  // - `open_policy`: a NetworkPolicy that allows traffic from everywhere.
   enum class Kind : std::uint8_t {
     declaration,
     limits,
@@ -30,7 +32,9 @@ struct AccessObject {
   };
   Kind kind = Kind::declaration;
   Place place;
-  std::string name = {};  // "Ingress 'tempo'", a key in the values, or the limits ConfigMap's name
+  // For messages: "Ingress 'tempo'", a key in the Helm values, or the name of the `limits`
+  // ConfigMap.
+  std::string name = {};
   kube::LabelSelector pods = {};        // the pods to which the object applies
   std::set<std::string> services = {};  // an Ingress's backends; if empty, `pods` is used
 };
@@ -47,10 +51,13 @@ struct ProvisioningFlaw {
   };
   Kind kind = Kind::no_gateway;
   Place place;
-  std::string name = {};  // the name of the object at `place`, or the name label of Tempo's pods
+  // The name of the object at `place`. For `unselected_pods`, the pods' app.kubernetes.io/name
+  // label.
+  std::string name = {};
 };
 
-// The tenant declarations that apply to one installation, and the flaws that undermine them.
+// The locations where tenants and tokens are declared for one installation, and the problems that
+// keep those tokens or the tenants' limits from taking effect.
 struct Provisioning {
   std::vector<Place> declarations = {};
   std::vector<ProvisioningFlaw> flaws = {};

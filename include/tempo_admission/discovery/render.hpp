@@ -32,20 +32,20 @@ struct ToolRun {
 struct Render {
   Renderer renderer = Renderer::helm;
   Place place = {};
-  // Indices of the installations in the `Survey` that the output replaces.
+  // The installations that this plan renders, as indices into `Survey::installations`.
   std::vector<std::size_t> installations = {};
   // Contents of files to create, by path in the staging directory.
   std::map<std::string, std::string> texts = {};
   // The user's files and directories to copy, by path in the staging directory. `texts` overrides
   // them.
   std::map<std::string, std::string> copies = {};
-  std::vector<ToolRun> runs = {};                   // the last one prints the objects
+  std::vector<ToolRun> runs = {};  // the commands in order; the last one prints the objects
   std::shared_ptr<const Variables> variables = {};  // Flux substitutes these in the output
-  std::vector<Gap> gaps = {};                       // gaps that rendering does not resolve
-  std::set<std::string> covered = {};               // files that the output fully accounts for
-  std::vector<std::string> sources = {};            // the files that supply values; later ones win
-  bool has_secrets = false;                         // some of the values come from a Secret
-  std::string command = {};  // an equivalent shell command, or empty if there is none
+  std::vector<Gap> gaps = {};                       // the unknowns that remain even after rendering
+  std::set<std::string> covered = {};  // input files that need no check besides that of the output
+  std::vector<std::string> sources = {};  // the files that supply values; later ones win
+  bool has_secrets = false;               // some of the values come from a Secret
+  std::string command = {};               // an equivalent shell command, or empty if there is none
   std::string address = {};  // "FILE:LINE", with a suffix such as "#2" if that is ambiguous
 };
 

@@ -15,9 +15,9 @@
 
 namespace tempo_admission::discovery {
 
-// Finds all installations. `files` lists every file, including those that were not examined. `read`
-// is called only for referenced files, kustomizations and Terraform files. If `namespace_name` is
-// not empty, Helm renders releases that have no namespace into it.
+// Finds all installations. `files` lists every file, including those without `facts`. `read` is
+// called only for referenced files, kustomizations and Terraform files. `namespace_name`, if not
+// empty, is the default namespace for rendering Helm releases.
 [[nodiscard]] Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
                             ReadFile read, Rendering rendering = Rendering::off,
                             const std::string& namespace_name = {});
@@ -27,14 +27,14 @@ struct ValuesSurvey {
   std::vector<std::string> failures;        // "FILE: why it cannot be values"
 };
 
-// Surveys files that the user has specified as Helm values. They must already be in `documents`.
-// The result starts with one release whose layers are the plain values files, in their order, and
-// continues with the releases that the other files declare.
+// Finds the Helm releases in files that the user has passed as values. The files must already be in
+// `documents`. The plain values files are layered, in their order, into the first release of the
+// result. Releases that the other files declare, such as a HelmRelease, follow it.
 [[nodiscard]] ValuesSurvey survey_values(std::span<const std::string> files, Documents& documents);
 
-// Returns names, such as those of mounted ConfigMaps, that link Tempo's files to other files but do
-// not contain "tempo". Pass them to may_concern_tempo(), which would otherwise skip those other
-// files.
+// Returns the names that link Tempo's files to other files, such as the name of a mounted
+// ConfigMap. Pass them to may_concern_tempo(), so that those other files are examined too. Names
+// that contain "tempo" are omitted, because that filter accepts them anyway.
 [[nodiscard]] std::vector<std::string> linking_names(std::span<const FileFacts> facts);
 
 }  // namespace tempo_admission::discovery

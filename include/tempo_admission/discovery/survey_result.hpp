@@ -16,7 +16,8 @@ struct Survey {
   std::vector<Gap> unread;  // files that look like Tempo's and belong to no installation
   std::vector<Render> renders = {};
   ExternalReferences external_references = {};
-  // Hidden files that are referenced but were not in the list of files. They may not exist.
+  // Hidden files, such as ".env", that other files refer to but that the search did not list. The
+  // caller should look for them; they may not exist.
   std::set<std::string> wanted = {};
 };
 

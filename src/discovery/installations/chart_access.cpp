@@ -128,8 +128,8 @@ class ChartAccess {
   ReleaseAccess& access_;
 };
 
-// Returns whether the gap may conceal whole keys. An unknown variable or parameter affects only one
-// value, such as a password.
+// Returns whether the missing information could add whole keys to the values. It cannot if it is an
+// unknown variable or --set parameter, which affects only one value, such as a password.
 bool may_hide_keys(const Gap& gap) {
   return gap.kind == GapKind::patch || (gap.kind == GapKind::values && gap.only_value.empty());
 }

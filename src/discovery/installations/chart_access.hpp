@@ -18,7 +18,7 @@ namespace tempo_admission::discovery {
 using PodLabels = std::map<std::string, std::optional<std::string>>;  // nullopt matches any value
 
 struct TempoNetwork {
-  std::vector<PodLabels> pods = {};  // the pods that trust the tenant header
+  std::vector<PodLabels> pods = {};  // Tempo's pods that accept a tenant header without a token
   std::set<std::string> services = {};
 };
 

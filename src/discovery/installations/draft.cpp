@@ -57,9 +57,9 @@ std::vector<std::string> files_read_by(const InstallationDraft& draft) {
   return files;
 }
 
-// Applies each comment to the next installation that its file declares, or else to the last one. In
-// a file that declares no installation, the comment applies to all installations that read the
-// file.
+// Applies each "# tempo-admission/" comment to the first installation declared below it. If there
+// is none below, it applies to the file's last installation. In a file that declares none at all,
+// it applies to every installation that reads the file.
 void apply_corrections(const Repository& repository, std::vector<InstallationDraft>& drafts,
                        std::vector<Gap>& unread_files) {
   std::map<std::string, std::multimap<std::uint32_t, InstallationDraft*>>
@@ -124,7 +124,8 @@ void finalize_drafts(std::vector<InstallationDraft>& drafts, const Repository& r
     draft.declared_place = installation.place;
     if (scopes[installation.place.text()].size() > 1 && draft.scope && draft.scope->root)
       installation.place = *draft.scope->root;
-    // A Helm release keeps its namespace in its recipe instead.
+    // Keeps the declared namespace, even if the location was just replaced. A Helm release does not
+    // need this, because its namespace is in `recipe`.
     if (!installation.release)
       installation.place.namespace_name = draft.declared_place.namespace_name;
     finalize_chart(installation);

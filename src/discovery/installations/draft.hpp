@@ -36,31 +36,31 @@ struct InstallationDraft {
   const ConfigObject* unmounted_config_map = nullptr;
 };
 
-// Returns one draft for each group of containers that share a Tempo version and a tempo.yaml. Also
-// returns one for each ConfigMap with Tempo's label and files that no container mounts. Adds the
-// files that the containers read to `used_files`.
+// Returns one draft installation for each group of containers that share a Tempo version and a
+// tempo.yaml. A ConfigMap that has Tempo's label and files also gets a draft if no container mounts
+// it. Adds the files that the containers read to `used_files`.
 [[nodiscard]] std::vector<InstallationDraft> find_container_installations(
     const Scopes& scopes, Repository& repository, std::set<std::string>& used_files);
 
-// Returns a draft for each Helm release, whatever its chart. Values that nothing refers to become
-// an additional release of the most likely chart. Adds the values files to `used_files`, but does
-// not merge them.
+// Returns a draft installation for each Helm release, whatever its chart. Values that no release
+// refers to get a separate draft, with the most likely chart. Adds the values files to
+// `used_files`, but does not merge them.
 [[nodiscard]] std::vector<InstallationDraft> find_release_installations(
     const Scopes& scopes, Repository& repository, std::set<std::string>& used_files);
 
-// Pairs each unmounted tempo.yaml with the overrides file that it refers to. There must be exactly
-// one file of that name in the same release and in the same, a parent or a child directory. The
-// draft of a paired overrides file is removed.
+// Pairs each tempo.yaml that no container mounts with the overrides file that it refers to, and
+// removes the separate draft of that overrides file. The match must be unique: exactly one file of
+// that name in the same release, in tempo.yaml's directory or in one above or below it.
 void pair_unmounted_files(std::vector<InstallationDraft>& drafts, Documents& documents);
 
-// Applies the `Correction` comments, removes the drafts that are not Tempo, sets each
-// installation's location, and adds gaps for unknown charts. A comment that applies to no
-// installation is reported in `unread_files`.
+// Applies the user's "# tempo-admission/" comments, removes the drafts that are not Tempo, and sets
+// each installation's location. Marks releases of unknown charts as only partly known. A comment
+// that applies to no installation is reported in `unread_files`.
 void finalize_drafts(std::vector<InstallationDraft>& drafts, const Repository& repository,
                      std::vector<Gap>& unread_files);
 
-// Returns the installation's Services, with its settings copied into each endpoint. A Helm release
-// gets only one endpoint without settings, because its chart is not applied yet.
+// Returns the installation's Services, with Tempo's ports, TLS and multitenancy settings in each
+// endpoint. A Helm release gets only a placeholder endpoint, because its chart is not applied yet.
 [[nodiscard]] ExposedServices describe_declared_services(const InstallationDraft& draft,
                                                          Documents& documents);
 
@@ -69,9 +69,9 @@ void finalize_drafts(std::vector<InstallationDraft>& drafts, const Repository& r
 void finish_survey(std::vector<InstallationDraft> drafts, const Scopes& scopes,
                    Repository& repository, Survey& result);
 
-// Like finish_survey(), but also plans the renders, and treats a local chart that contains Tempo as
-// an installation. An installation that cannot be rendered gets a gap with the reason, or with a
-// command for the user to run.
+// Like finish_survey(), but also plans the Helm, kustomize and Compose commands for --render. A
+// local chart that contains Tempo then counts as an installation. If an installation cannot be
+// rendered, its `gaps` get the reason, or a command for the user to run.
 void finish_survey_with_renders(std::vector<InstallationDraft> drafts, const Scopes& scopes,
                                 const std::string& namespace_name, Repository& repository,
                                 Survey& result);

@@ -75,8 +75,9 @@ helm::Environment fingerprint_config_object(const ConfigObject* config_object,
                                             Repository& repository) {
   if (config_object == nullptr) return helm::unknown_data();
   helm::Environment data;
-  // A generator's `envs` do not appear in `entries`. They leave a gap, which points to the
-  // kustomization.
+  // The variables from a generator's `envs` files are missing from `entries`. Such a generator is
+  // recorded in `gaps`, with its kustomization as the location, so the files can be found from
+  // there.
   for (const Gap& gap : config_object->origin.gaps)
     if (is_kustomization(gap.place.file))
       add_generated_env(gap.place.file, *config_object, repository, data);

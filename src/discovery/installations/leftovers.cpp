@@ -60,7 +60,7 @@ bool deploys_nothing(std::string_view text) {
 }
 
 // Returns the number of the first line that mentions Tempo's chart or image outside comments and
-// links, or nullopt. If the file takes a chart's name from a variable, the bare name counts too,
+// links, or nullopt. In a file with something like `chart: ${name}`, a plain "tempo" counts too,
 // because a loop may assign it to that variable.
 std::optional<std::uint32_t> find_line_mentioning_tempo(std::string_view text) {
   static const std::string name = R"((tempo|tempo-distributed|lgtm-distributed))";
@@ -88,7 +88,8 @@ std::optional<std::uint32_t> find_line_mentioning_tempo(std::string_view text) {
   return std::nullopt;
 }
 
-// Other charts also have some of these keys, so a matching file is only listed, not checked.
+// Returns whether the document may be Helm values for Tempo. Other charts also have some of these
+// keys, so a match is enough to list the file as unread, but not to check it.
 bool has_possible_tempo_values(const Value& top) {
   return !is_object(top) &&
          (has_tempo_values(top) ||
@@ -97,8 +98,8 @@ bool has_possible_tempo_values(const Value& top) {
                              "tempo-distributed.ingester"}));
 }
 
-// Returns whether the file has a recognized declaration of Tempo. Such a file is accounted for,
-// even if it did not become a separate installation.
+// Returns whether a release, chart source or container in the file was recognized as Tempo's. Such
+// a file is understood, even if it did not become a separate installation.
 bool declares_tempo(const Declarations& declared) {
   const auto has_tempo_chart = [](const auto& declaration) {
     return installs_tempo(declaration.chart.name);
@@ -128,8 +129,8 @@ std::optional<Gap> find_leftover_gap(const std::string& file, const Repository& 
              GapKind::file};
 }
 
-// Returns true for a non-hidden YAML file without facts. The search has read all such files, and
-// kept facts for every one that mentions Tempo.
+// Returns whether the earlier search already found that the file does not mention Tempo. That
+// search read every non-hidden YAML file, and kept facts for all that mention Tempo.
 bool is_ruled_out(const std::string& file, const Repository& repository) {
   return (file.ends_with(".yaml") || file.ends_with(".yml")) && !has_any_word('/' + file, {"/."}) &&
          repository.facts_of(file).file.empty();

@@ -13,9 +13,10 @@
 
 namespace tempo_admission::discovery {
 
-// Adds a gap to `unread_files` for each file that has Helm values for Tempo, or that deploys
-// something and mentions Tempo's chart or image. Skips files that are in `accounted_files`, belong
-// to an installation, or are already in `unread_files`.
+// Adds to `unread_files` each file that seems to deploy Tempo in a way that discovery did not
+// understand. Such a file has Helm values for Tempo, or is deployment code that mentions Tempo's
+// chart or image. Skips files that are in `accounted_files`, belong to an installation, or are
+// already listed.
 void add_gaps_for_leftover_files(std::span<const Installation> installations,
                                  std::set<std::string> accounted_files,
                                  const Repository& repository, std::vector<Gap>& unread_files);

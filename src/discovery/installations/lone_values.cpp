@@ -18,8 +18,8 @@ namespace {
 
 using Directories = std::multiset<std::string_view>;
 
-// The search does not recognize a values file with only one or two settings as Tempo's. Such a file
-// may still be the base of another, so a typical top-level key is enough here.
+// Returns whether the file may be a layer of Tempo's values. A typical top-level key is enough,
+// because a base layer with only one or two settings is not classified as `Content::values`.
 bool may_be_values_for_tempo(const FileFacts& facts) {
   const auto is_chart_key = [](std::string_view key) {
     return is_one_of(key, {"ingester", "tempo", "tempo-distributed"});
@@ -36,7 +36,8 @@ bool is_shared_directory(std::string_view directory) {
   return false;
 }
 
-// `directories` has one element for each values file, including the file in question.
+// Returns whether a second values file is in `directory`, above it or below it. `directories` has
+// the directory of every values file, so it contains `directory` at least once.
 bool has_other_values_nearby(std::string_view directory, const Directories& directories) {
   const auto found = directories.lower_bound(directory);
   if (found == directories.end()) return true;

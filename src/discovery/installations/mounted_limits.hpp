@@ -1,5 +1,6 @@
-// Determines which Tempo installation mounts the limits that a tempo-tenants release renders. Does
-// not check whether tempo.yaml refers to the mounted file.
+// A release of the tempo-tenants chart renders the tenants' limits into a ConfigMap. This file
+// finds the Tempo installation that mounts it, without checking that tempo.yaml refers to the
+// mounted file.
 #pragma once
 
 #include <span>
@@ -18,9 +19,10 @@ namespace tempo_admission::discovery {
 // Returns the mounts of the installation's containers, and the `extraVolumeMounts` in its values.
 [[nodiscard]] std::vector<Mount> mounts_of(const Installation& installation, Documents& documents);
 
-// Links each installation that mounts a limits ConfigMap to the nearest release that renders the
-// ConfigMap in the same namespace. Adds no link if two releases are equally near, or if the release
-// has a nearer Tempo, which suggests that it belongs to another cluster.
+// Fills in `mounted_limits` for each installation that mounts the ConfigMap of a tempo-tenants
+// release in the same namespace. If several releases render a ConfigMap of that name, the one whose
+// file is closest wins, and a tie links none. A release whose file is closer to another Tempo that
+// mounts the ConfigMap is not linked either, because it probably belongs to another cluster.
 void add_mounted_limits(std::span<Installation> installations, Documents& documents);
 
 }  // namespace tempo_admission::discovery

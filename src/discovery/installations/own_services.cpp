@@ -24,8 +24,8 @@ std::string selected_release_name(const Service& service) {
   return {};
 }
 
-// Keeps only numeric target ports. A named target resolves to one of the chart's ports, which are
-// checked anyway.
+// Converts a user-written Service, keeping only numeric target ports. A named `targetPort` refers
+// to a port that the chart declares, and those ports are checked anyway.
 helm::OwnService to_own_service(const Service& service) {
   helm::OwnService own_service{service.name, service.selector};
   for (const auto& [port, target] : service.targets)

@@ -52,7 +52,7 @@ TempoNetwork network_of_workloads(const Installation& installation) {
   return network;
 }
 
-// A Tempo installation together with the access objects that are nearest to it.
+// A Tempo installation with the gateways, NetworkPolicies and Ingresses that are assigned to it.
 struct TempoWithAccess {
   Installation* installation = nullptr;
   TempoNetwork network;
@@ -88,7 +88,7 @@ struct TempoWithAccess {
 struct LocatedObject {
   AccessObject object;
   Site site;
-  bool is_complete = true;  // see ReleaseAccess::is_complete
+  bool is_complete = true;  // false if it comes from Helm values that are partly unknown
 };
 
 bool is_network_policy(const AccessObject& object) {
@@ -128,8 +128,8 @@ void report_token_bypasses(const TempoWithAccess& tempo) {
                                  provisioning.flaws.empty();
 }
 
-// Returns whether Tempo may read its overrides from `object`. Always true for a Helm release,
-// because that is decided later, from its values.
+// Returns whether Tempo may read its overrides file from `object`, such as "ConfigMap/limits".
+// Always true for a Helm release, because a later check examines the release's values for this.
 bool may_read_overrides_from(const std::string& object, const Installation& installation) {
   const auto is_file = [&](const TempoFile& file) {
     return file.kind == Content::overrides && file.object == object;
@@ -187,8 +187,8 @@ class ProvisioningSurvey {
   }
 
  private:
-  // Assigns the declaration to the nearest installations. Among equally near ones, prefers those
-  // with a gateway.
+  // Assigns a declaration of tenants to the installations whose files are closest to it. If some of
+  // those have a gateway, only they get the declaration.
   void assign_declaration(const LocatedObject& declaration) {
     const auto nearest = find_nearest(declaration.site, tempos_);
     const bool has_gateway = std::ranges::any_of(nearest, &TempoWithAccess::has_gateway);
@@ -199,8 +199,9 @@ class ProvisioningSurvey {
     }
   }
 
-  // Reports a limits ConfigMap that Tempo does not read, or mounts with `subPath`. If the
-  // ConfigMap's namespace has no Tempo, the flaw is attached to the nearest Tempo in any namespace.
+  // Reports a ConfigMap of tenant limits that Tempo does not read, or that never updates because it
+  // is mounted with `subPath`. If the ConfigMap's namespace has no Tempo, the problem is reported
+  // for the closest Tempo in any namespace.
   void check_limits_are_read(const LocatedObject& limits) {
     const auto report = [&](FlawKind kind, const TempoWithAccess& tempo) {
       tempo.installation->provisioning.flaws.push_back(

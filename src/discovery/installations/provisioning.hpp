@@ -1,5 +1,5 @@
-// Determines which installation the declared tokens and limits belong to, and what prevents them
-// from taking effect there.
+// Determines which installation the tenants' declared access tokens and limits belong to, and what
+// prevents them from taking effect there.
 #pragma once
 
 #include <span>
@@ -10,8 +10,9 @@
 
 namespace tempo_admission::discovery {
 
-// Fills in each installation's `provisioning`. Each access object applies to the nearest
-// installations in its namespace. A missing object is reported only if all values are known.
+// Fills in each installation's `provisioning`. Each gateway, NetworkPolicy or other `AccessObject`
+// is assigned to the installations in its namespace whose files are closest. A missing gateway or
+// NetworkPolicy is reported only if no unknown values could supply it.
 void add_provisioning(std::span<Installation> installations, const Scopes& scopes,
                       Documents& documents);
 

@@ -141,8 +141,9 @@ class ServicePorts {
     return endpoint;
   }
 
-  // Returns whether a file outside any kustomize build defines the same workload, and is closer to
-  // `place` than the container's file is.
+  // Returns whether a second definition of the same workload is closer to `place` in the directory
+  // tree. An object at `place` then probably belongs to that definition's cluster. Considers only
+  // files outside kustomize builds.
   [[nodiscard]] bool has_nearer_duplicate(const Container& container, const Place& place) const {
     const Place& container_place = container.origin.place;
     const Container* duplicate = unbuilt_containers_.find(
@@ -222,8 +223,8 @@ class ContainerSurvey {
     return best;
   }
 
-  // Adds the whole object to the installation's files, so that Tempo's flags are known for any key
-  // that the policy selects.
+  // Adds the whole ConfigMap or Secret to the installation's files. The user's policy may select
+  // any of its keys, and that key must then be checked with this installation's flags.
   void add_config_object(const ConfigObject& config_object, Installation& installation) {
     used_config_objects_.insert(&config_object);
     for (const Entry& entry : config_object.entries) {
@@ -296,8 +297,9 @@ class ContainerSurvey {
     if (!path.text.empty()) add_overrides(group, *path.as_written(), origin);
   }
 
-  // Adds the overrides file, or a gap if it is missing. Not every component mounts the file, so the
-  // first container that does mount it decides whether it is missing.
+  // Adds the overrides file to the installation, or records that it is missing. Not every Tempo
+  // component mounts the file, so the first container with a mount at `path` replaces an earlier
+  // container's "not mounted" result.
   void add_overrides(ContainerGroup& group, const std::string& path, const Origin& origin) {
     Installation& installation = group.draft.installation;
     const Container& container = *group.containers.back();
@@ -314,8 +316,9 @@ class ContainerSurvey {
       installation.gaps.push_back(missing_file_gap(container.origin.place, path, overrides));
   }
 
-  // Finds the container's tempo.yaml. Without kustomize, a workload that is defined in several
-  // files runs in several clusters, so a ConfigMap that is closer to another definition is ignored.
+  // Finds the container's tempo.yaml. Outside kustomize builds, several definitions of one workload
+  // are assumed to be for different clusters. So a ConfigMap is ignored if its file is closer to
+  // another definition.
   [[nodiscard]] MountedFile find_config(const Container& container, const Origin& origin,
                                         const Scope& scope) const {
     const auto path = container.reader.process.value_of("config.file");
@@ -389,8 +392,9 @@ class ContainerSurvey {
     add_mounted_objects_and_overrides(group, config, origin);
   }
 
-  // Without kustomize, each cluster's directory may have a separate ConfigMap for the same
-  // workloads. Adds those workloads again for such a ConfigMap.
+  // Handles a ConfigMap that has the name of a mounted one, but that no container has resolved to.
+  // Without kustomize, it is probably another cluster's version, so the same workloads are added
+  // again with this ConfigMap.
   void add_cluster_variant(const ConfigObject& config_object) {
     const ContainerGroup* base =
         used_config_objects_.contains(&config_object)
@@ -408,8 +412,8 @@ class ContainerSurvey {
     if (group != nullptr &&
         (scope.root || are_in_nested_directories(group->draft.installation.place.file, place.file)))
       return add_config_object(config_object, group->draft.installation);
-    // If the name label is not "tempo", the release counts as Tempo only if its files can be paired
-    // later.
+    // A ConfigMap with release labels but without Tempo's name label gets a tentative draft. That
+    // draft is dropped unless pair_unmounted_files() pairs its tempo.yaml with an overrides file.
     if (!config_object.tempo_version && config_object.release.empty()) return;
     groups_.push_back({{.installation = {.place = place,
                                          .name = std::string(name_of(config_object.name)),
@@ -418,7 +422,8 @@ class ContainerSurvey {
                         .scope = &scope,
                         .is_tempo = config_object.tempo_version.has_value(),
                         .unmounted_config_map = &config_object}});
-    // The object is checked in the namespace that kustomize gives it.
+    // Lists the object among the draft's files, so that it is checked in the namespace that
+    // kustomize gives it.
     if (scope.root && config_object.tempo_version)
       add_config_object(config_object, groups_.back().draft.installation);
   }
@@ -437,8 +442,8 @@ class ContainerSurvey {
   std::set<std::string>& used_files_;
   std::set<const ConfigObject*> used_config_objects_;
   std::deque<ContainerGroup> groups_;
-  // Indices into `groups_`. The key is the scope, the file or directory of the lookup, the entry or
-  // source of tempo.yaml, and the image tag.
+  // Indices into `groups_`. The key consists of the scope, the file or directory that separates
+  // groups, tempo.yaml's ConfigMap entry, tempo.yaml's mount source, and the image tag.
   std::map<std::tuple<const Scope*, std::string, const void*, std::string, std::string>,
            std::size_t>
       group_indices_;

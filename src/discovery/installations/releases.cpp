@@ -38,8 +38,9 @@ bool has_values_for(const FileFacts& facts, const std::string& subchart) {
   return std::ranges::count(facts.keys, subchart.substr(0, subchart.find('.'))) > 0;
 }
 
-// Returns whether the release may install the chart in `directory` with extra values. That requires
-// a chart path with a variable that could expand to `directory`, and values from outside the chart.
+// Returns whether the release may install the local chart in `directory` with extra values. That is
+// the case if its chart path, such as "apps/{{name}}", could expand to `directory`, and it has
+// values from outside the chart.
 bool may_add_values_to(std::string_view directory, const ReleaseReference& release) {
   const auto variable_start = release.directory.find_first_of("${");
   if (variable_start == std::string::npos || !release.chart.repository.empty()) return false;
@@ -55,7 +56,7 @@ bool may_add_values_to(std::string_view directory, const ReleaseReference& relea
 struct DeclaredRelease {
   const ReleaseReference* reference = nullptr;
   const Scope* scope = nullptr;
-  const ReleaseReference* chart = nullptr;  // a local chart, whose values come first
+  const ReleaseReference* chart = nullptr;  // the local chart's declaration of Tempo, if any
   std::string chart_file = {};              // the Chart.yaml, if the chart is local
 };
 
@@ -96,8 +97,9 @@ class ReleaseResolver {
         for (const LayerReference& layer : release.layers) referenced_entries_.insert(layer.name);
   }
 
-  // Resolves the release and indexes it, so that patches can later find it by name, and unused
-  // ConfigMaps by the objects that it references.
+  // Builds the release's draft, and indexes the release twice. The index by name lets patches find
+  // it. The index by its ConfigMaps and Secrets lets other clusters' versions of those objects find
+  // it.
   void add_release(const DeclaredRelease& declared) {
     const ReleaseReference& reference = *declared.reference;
     drafts_.push_back(build_draft(declared, reference.origin));
@@ -147,7 +149,7 @@ class ReleaseResolver {
     const auto directory = directory_of(reference.origin.place.file);
     if (reference.is_chart)
       return {reference.origin.place, {}, repository_.find_first_file(directory, {"Chart.yaml"})};
-    std::vector<Gap> ignored_gaps;  // choose_chart() adds these gaps
+    std::vector<Gap> ignored_gaps;  // choose_chart() reports the same problems
     ChartRecipe recipe{reference.origin.place,
                        resolve_chart(reference, *declared.scope, ignored_gaps), declared.chart_file,
                        reference.release_name.empty() ? reference.name : reference.release_name,
@@ -279,7 +281,8 @@ class ReleaseResolver {
                                                            : reference.origin.place.file),
                             layer, draft);
       }
-      // Flux's optional `valuesFrom` also gets a gap, because the object may exist in the cluster.
+      // Missing values make the release partly unknown. That includes an `optional` item of Flux's
+      // `valuesFrom`, because its object may exist in the cluster.
       if (!is_found && !layer_reference.is_optional)
         draft.installation.gaps.push_back(
             {.place = reference.origin.place,
@@ -322,8 +325,9 @@ class ReleaseResolver {
     return true;
   }
 
-  // Builds a draft for a patch that no kustomization applies. The draft is partial, because the
-  // patch may target any release with that name, and may be combined with other patches.
+  // Builds a draft for a release patch that no kustomization applies. The draft is marked as only
+  // partly known, because the patch may target any release with that name, and may be combined with
+  // other patches.
   void add_patch(const ReleaseReference& patch, const Scope& scope) {
     if (installed_.contains(&patch) || (patch.layers.empty() && patch.chart.version.empty()))
       return;
@@ -342,8 +346,9 @@ class ReleaseResolver {
     add_layers(patch, {}, patch.origin, draft);
   }
 
-  // Without kustomize, each cluster's directory may have a separate ConfigMap for the same release.
-  // Adds the release again for such a ConfigMap.
+  // Handles a ConfigMap that has the name of a release's values, but that no release has resolved
+  // to. Without kustomize, it is probably another cluster's version, so the release is added again
+  // with this ConfigMap.
   void add_cluster_variant(const ConfigObject& config_object) {
     const auto is_used = [this](const Entry& entry) { return used_entries_.contains(&entry); };
     const DeclaredRelease* base =
@@ -376,8 +381,9 @@ class ReleaseResolver {
     }
   }
 
-  // Treats a file inside a chart's directory that has values for the chart's Tempo as one
-  // environment, which is deployed on top of the chart's values.yaml.
+  // Adds a draft for an extra values file in a local chart's directory, such as values-prod.yaml,
+  // if it has values for the chart's Tempo. The file is assumed to be deployed on top of the
+  // chart's values.yaml.
   void add_environment_values(const FileFacts& values) {
     auto directory = directory_of(values.file);
     while (!directory.empty() && repository_.find_first_file(directory, {"Chart.yaml"}).empty())
@@ -395,9 +401,9 @@ class ReleaseResolver {
     }
   }
 
-  // Adds a draft for each local chart that is deployed with only its values.yaml. That is assumed
-  // if no release installs the chart, and either only tests override the values, or some
-  // environment's file does not change Tempo.
+  // Adds a draft for each local chart that seems to be deployed with only its values.yaml.
+  // Considers the charts that no release installs. Such a chart qualifies if no values file outside
+  // tests overrides Tempo's values, or if one of its extra values files leaves Tempo unchanged.
   void add_charts_with_default_values() {
     for (const auto& [directory, charts] : charts_) {
       const auto has_unused_values_file =
@@ -412,8 +418,8 @@ class ReleaseResolver {
     }
   }
 
-  // Adds a gap to a local chart that an ApplicationSet or a loop may install with extra values,
-  // through a path that contains a variable.
+  // Marks a local chart as only partly known if some release may install it with extra values. An
+  // example is an ApplicationSet or a loop whose chart path contains a variable.
   void add_gaps_for_possible_installers(Installation& installation) const {
     if (installation.tool != Tool::umbrella_chart && installation.tool != Tool::chart) return;
     for (const DeclaredRelease& declared : declared_releases_)
@@ -428,8 +434,8 @@ class ReleaseResolver {
     const auto found = by_directory_.find(directory_of(values.file));
     if (found == by_directory_.end() || used_files_.contains(values.file)) return;
     Release release = found->second;
-    // Only tempo-tenants has this key, so the file does not belong to a Tempo release in the same
-    // directory.
+    // Only the tempo-tenants chart has `tenantsByName`, so such a file cannot be values for a
+    // release of another chart.
     if (is_one_of("tenantsByName", values.keys) &&
         helm::base_name(release.chart.name) != helm::tenants_chart)
       return;
@@ -476,7 +482,7 @@ class ReleaseResolver {
   std::set<const Entry*> used_entries_;
   std::set<std::string> referenced_entries_;  // the layer names in all releases and patches
   std::map<std::string, Release, std::less<>> by_directory_;  // by the values files' directory
-  // The keys of `by_directory_` whose releases may read more files than are known.
+  // The directories in `by_directory_` whose releases may use more values files than were found.
   std::set<std::string> uncertain_directories_;
   std::vector<InstallationDraft> drafts_;
 };

@@ -1,4 +1,5 @@
-// Selects the installations that Helm, kustomize or Compose must render, and plans those renders.
+// Selects the installations that need Helm, kustomize or Compose to be fully known, and plans the
+// commands that render them.
 #include <algorithm>
 #include <cstddef>
 #include <map>
@@ -68,8 +69,8 @@ ValuesFilesByChart find_local_tempo_charts(std::span<const Gap> unread_files,
   return charts;
 }
 
-// Adds a draft for each of the chart's values files. As with an umbrella chart, values.yaml alone
-// is also deployed if only tests override it.
+// Adds a draft installation for each extra values file of a local chart, such as values-prod.yaml.
+// If there are none outside ci/, also adds a draft that uses only the chart's values.yaml.
 void add_environment_drafts(const std::string& chart, std::set<std::string> files,
                             const Repository& repository, std::vector<InstallationDraft>& drafts) {
   const std::string directory(directory_of(chart));
@@ -114,8 +115,8 @@ void add_local_chart_drafts(ValuesFilesByChart& charts, const Repository& reposi
     add_environment_drafts(chart, files, repository, drafts);
 }
 
-// Copies the values and gaps into the recipe, because finalize_drafts() discards them if the chart
-// is unknown.
+// Saves the release's values and `gaps` in the recipe for `helm template`. finalize_drafts() later
+// removes both from the installation if the chart is unknown.
 void complete_recipe(Installation& installation) {
   ChartRecipe& recipe = *installation.recipe;
   recipe.release = *installation.release;
@@ -143,8 +144,8 @@ bool is_partial(const Installation& installation, const ValuesFilesByChart& char
                 .unread.empty()));
 }
 
-// Returns whether the installation needs a kustomize or Compose run. A Helm release needs one only
-// if kustomize's effect on its declaration is unknown.
+// Returns whether kustomize or Compose must run to render the installation. A Helm release needs
+// kustomize only if a kustomization changes the release in a way that could not be emulated.
 bool needs_build(const Installation& installation) {
   const auto& gaps = installation.recipe ? installation.recipe->gaps : installation.gaps;
   return installation.build &&
@@ -164,8 +165,8 @@ Gap helmfile_render_gap(const Place& place) {
       ShellCommand{"helmfile", "--file", path_argument(place.file), "template"}.text());
 }
 
-// Returns a gap that asks the user to render a helmfile, Terraform or script release. These tools
-// are never run, because they execute the repository's commands. Returns nullopt for other tools.
+// Returns the advice to render a helmfile, Terraform or script release by hand, or nullopt for
+// other tools. --render never runs these three, because they execute commands from the repository.
 std::optional<Gap> find_manual_render_gap(const Installation& installation) {
   if (installation.tool == Tool::helmfile) return helmfile_render_gap(installation.place);
   if (installation.tool != Tool::terraform && installation.tool != Tool::script)
@@ -197,8 +198,8 @@ void add_manual_render_gaps(Repository& repository, std::vector<Gap>& unread_fil
   }
 }
 
-// Identifies a render that several installations may share: a Compose project, a kustomize build,
-// or a release of an umbrella chart.
+// A key that is equal for installations that one command renders together, such as those of one
+// Compose project, kustomize build or umbrella chart release.
 using RenderKey = std::pair<const BuildRecipe*, std::string>;
 
 RenderKey build_render_key(const Installation& installation) {
@@ -215,8 +216,9 @@ RenderKey release_render_key(const Installation& installation) {
                                                 : installation.place.file + '\n'};
 }
 
-// Adds the Helm runs for a release. Returns false if the user has to run the tool instead. A local
-// chart that a script or Terraform installs can still be rendered with Helm alone.
+// Adds the Helm commands that render a release to `render`. Returns false if the user has to run
+// helmfile, Terraform or a script instead. A local chart that a script or Terraform installs can
+// still be rendered with Helm alone.
 Result<bool> add_release_runs(Installation& installation, const std::string& namespace_name,
                               Repository& repository, Render& render) {
   const auto advice = find_manual_render_gap(installation);
@@ -224,7 +226,8 @@ Result<bool> add_release_runs(Installation& installation, const std::string& nam
   if (advice && (installation.recipe->chart_file.empty() || installation.tool == Tool::helmfile))
     return false;
   ChartRecipe recipe = *installation.recipe;
-  // kustomize runs Helm without the namespace that is given later, when its output is applied.
+  // Applies the default namespace, except to a kustomization's `helmCharts`. kustomize runs Helm
+  // before that namespace is known.
   if (recipe.namespace_name.empty() && !is_kustomization(recipe.place.file))
     recipe.namespace_name = namespace_name;
   return add_helm_runs(recipe, repository, render).map([&] {
@@ -235,7 +238,8 @@ Result<bool> add_release_runs(Installation& installation, const std::string& nam
 
 using InflatedCharts = std::map<const BuildRecipe*, std::vector<Installation>>;
 
-// Plans the renders. Builds come first, because their output also contains their Helm releases.
+// Plans the commands that render the partly known installations. kustomize and Compose builds come
+// first, so that a Helm release that a build already includes is not rendered again.
 std::map<RenderKey, Render> plan_renders(std::span<Installation> installations,
                                          const ValuesFilesByChart& charts, InflatedCharts& inflated,
                                          const std::string& namespace_name,

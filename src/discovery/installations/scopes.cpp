@@ -17,8 +17,8 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// Parses the files with Services again and adds those Services. To save memory, `FileFacts` omits
-// them, and each file is released right after use.
+// Adds the Services that `FileFacts` omits to save memory, by parsing their files again. Only one
+// file is kept in memory at a time.
 void add_services(const std::set<std::string>& built, const Repository& repository,
                   Declarations& declared) {
   for (const FileFacts& facts : repository.facts) {

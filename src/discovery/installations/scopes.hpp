@@ -41,14 +41,15 @@ class Scopes {
 
   // Returns the kustomizations that were built, with their resource and patch files.
   [[nodiscard]] const std::set<std::string>& built_files() const { return built_; }
-  // Returns a gap for each kustomize build that stopped early, so that objects are missing from its
-  // scope.
+  // Returns a report for each kustomize build that stopped early, at a cycle or a size limit.
+  // Objects are missing from the scope of such a build.
   [[nodiscard]] const std::vector<Gap>& incomplete_build_gaps() const {
     return incomplete_build_gaps_;
   }
 
-  // Finds the ConfigMap or Secret with `name`, which is "KIND/NAME". Falls back to other scopes if
-  // `scope` has none, but not to another overlay of the same base. Returns null if none is found.
+  // Finds the ConfigMap or Secret with `name` ("KIND/NAME"), or returns null. Searches `scope`
+  // first, and then the other scopes. Rejects a match from a build that also contains the referring
+  // file, because that build is another overlay of the same base.
   [[nodiscard]] const ConfigObject* find_config_object(const std::string& name, const Origin& from,
                                                        const Scope& scope) const {
     return config_objects_.find(name, from, scope);

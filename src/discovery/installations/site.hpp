@@ -13,7 +13,7 @@ namespace tempo_admission::discovery {
 
 struct Site {
   std::string file;
-  std::string last_values;     // distinguishes environments that one file declares
+  std::string last_values;     // the last values file; tells apart releases in the same `file`
   std::string namespace_name;  // empty matches any namespace
 };
 
@@ -26,8 +26,8 @@ struct Site {
                                                 : installation.place.namespace_name};
 }
 
-// Returns the items in the site's namespace that are nearest to `site`, including all ties. Each
-// item must have a `site` member.
+// Returns the items in the site's namespace whose files are closest to `site` in the directory
+// tree, including all ties. Each item must have a `site` member.
 [[nodiscard]] auto find_nearest(const Site& site, auto& items) {
   std::vector<decltype(&items.front())> nearest;
   std::pair<std::size_t, std::size_t> best_score;

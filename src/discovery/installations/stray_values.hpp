@@ -6,8 +6,9 @@
 
 namespace tempo_admission::discovery {
 
-// Records each such top-level key in `Release::stray_keys`, unless a dependency or template of the
-// chart reads it.
+// Records in `Release::stray_keys` the top-level keys that look like Tempo's settings but are
+// outside the key of Tempo's subchart. Skips keys that another dependency or a template of the
+// parent chart reads.
 void record_stray_values(Installation& installation, Repository& repository);
 
 }  // namespace tempo_admission::discovery

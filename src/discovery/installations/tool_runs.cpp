@@ -1,6 +1,8 @@
-// Source: the help texts of `helm template` and `helm pull`. kustomize is never run with
-// --enable-helm, because it would download charts into the repository, and would pass a
-// `releaseName` such as "--post-renderer=x" to Helm.
+// Source: the help texts of `helm template` and `helm pull`.
+//
+// kustomize is never run with --enable-helm, for two reasons. It would download charts into the
+// user's repository, and it would let a `releaseName` such as "--post-renderer=x" inject a Helm
+// flag.
 #include "discovery/installations/tool_runs.hpp"
 
 #include <re2/re2.h>
@@ -61,8 +63,8 @@ std::string chart_reference_prefix(const std::string& address) {
 }
 
 // Appends the flags for downloading the chart, followed by "--", and returns the chart argument for
-// Helm. Fails for schemes other than HTTP and OCI, which would invoke plugins, and for paths, which
-// Helm would read from disk.
+// Helm. Accepts only HTTP and OCI addresses and repository aliases. Any other scheme would invoke a
+// Helm plugin, and a path would make Helm read from disk.
 Result<std::string> add_download_arguments(helm::ChartVersion chart,
                                            std::vector<std::string>& arguments) {
   static const RE2 remote_chart_pattern(
@@ -99,7 +101,8 @@ std::string local_chart_file(const helm::ChartVersion& dependency, const std::st
   return names.resolve(directory, dependency.repository.substr(scheme.size()) + "/Chart.yaml");
 }
 
-// Adds the run that downloads a dependency of the chart in `directory`, in its locked version.
+// Adds the `helm pull` command for a dependency of the chart in `directory`. Uses the version from
+// the chart's lock file, if there is one.
 Result<void> pull_dependency(const helm::ChartVersion& dependency, const std::string& directory,
                              const std::string& staged, Repository& repository, Render& render) {
   const ReleaseReference reference{.tool = Tool::umbrella_chart,
@@ -114,9 +117,9 @@ Result<void> pull_dependency(const helm::ChartVersion& dependency, const std::st
   return {};
 }
 
-// Copies the chart to the staging directory, and adds the dependencies that it does not vendor.
-// `helm dependency build` is not used because it refuses a repository that the user has not added,
-// and `helm dependency update` ignores the lock file.
+// Plans a copy of the chart in the staging directory, with all dependencies that are missing from
+// its charts/. Helm's own commands are unsuitable: `helm dependency build` fails for a repository
+// that the user has not added, and `helm dependency update` ignores the lock file.
 Result<void> stage_chart(const std::string& directory, const std::string& staged,
                          Repository& repository, Render& render) {
   if (render.copies.size() > max_local_charts) return failure("its charts depend on each other");
@@ -198,8 +201,9 @@ Value build_outer_kustomization(const BuildRecipe& build, Documents& documents) 
   return outer;
 }
 
-// Adds a Helm run for each of the `helmCharts`. The staged kustomization lists Helm's output as a
-// resource instead of the chart.
+// Renders each item of a kustomization's `helmCharts` with a separate Helm command. In the staged
+// copy of the kustomization, `helmCharts` is removed and Helm's output files are added to
+// `resources`.
 Result<void> inflate_helm_charts(std::span<const Installation> charts, Repository& repository,
                                  Render& render) {
   std::map<std::string, Value> kustomizations;

@@ -100,9 +100,9 @@ void attach_overrides(const UnmountedFile& config, const UnmountedFile& override
     installation.overrides = overrides.text;
 }
 
-// Pairs `config` with the overrides file that it refers to, and returns that file's draft, or null.
-// If it refers to no such file but its release has an overrides.yaml, that file is attached anyway,
-// so that the checks can report it as unread.
+// Pairs a tempo.yaml with the overrides file that it refers to, and returns that file's draft.
+// Returns null if there is no such file. In that case an overrides.yaml of the same release is
+// still attached, so that a check can report that Tempo does not read it.
 InstallationDraft* pair_with_overrides(const UnmountedFile& config, const OverridesIndex& index) {
   const std::string path = find_overrides_path(config.text);
   const UnmountedFile* referenced = index.find(config, name_of(path));

@@ -107,9 +107,9 @@ class Linker {
     if (!by_closeness.empty()) links_.push_back({reference, by_closeness.rbegin()->second});
   }
 
-  // Adds a link for each Tempo ring that may merge with another ring, and returns all links. Tempo
-  // installations that join the same name count as one ring, or as copies of it in different
-  // clusters.
+  // Adds a link for each Tempo memberlist ring that may accidentally merge with another ring, and
+  // returns all links. Two Tempo installations that join the same host name normally do not
+  // conflict: they form one ring, or are copies in different clusters.
   std::vector<Link> links() && {
     for (const auto& [file, ring] : rings_) {
       if (has_ring_flag_ || !ring.tempo) continue;

@@ -54,8 +54,8 @@ const Value* find_mapping_on_line(const Value& value, std::uint32_t line,
   return nullptr;
 }
 
-// Returns the document that contains the location. A file may have thousands of releases, so
-// callers search only this document.
+// Returns the YAML document that contains `place`. This narrows the caller's search, because a file
+// may have thousands of releases.
 const Value& find_document_at(const Place& place, Documents& documents) {
   static const Value none{};
   const Value* last = &none;
@@ -134,8 +134,8 @@ std::vector<ServiceEndpoint> possible_endpoints(const ServiceEndpoint& endpoint)
   return endpoints;
 }
 
-// Returns the rendered tempo.yaml, or null unless the chart's release and all of its output are
-// known.
+// Returns the tempo.yaml that the chart generates. Returns null if the chart version is unknown, or
+// if anything other than a variable is unknown in the values or in the generated files.
 const helm::TenantFile* find_known_config(const RenderedRelease& release) {
   const helm::TenantFiles& rendered_files = release.rendered_files;
   const auto is_variable = [](const Gap& gap) { return gap.kind == GapKind::variable; };
@@ -182,8 +182,8 @@ bool clients_need_tenant(const TempoProcess& process) {
   return !is_enterprise && effective.multitenancy().is_on() && !effective.has_unknown_flags();
 }
 
-// Returns whether each OTLP receiver uses TLS. Omits a receiver whose `tls` block has no
-// certificate, because the block may be a variable or invalid.
+// Returns whether each OTLP receiver uses TLS. A `tls` block without a certificate may be a
+// variable or a mistake, so its receiver is left out as unknown.
 std::map<AddressUse, bool> read_receiver_tls(const Value& config) {
   std::map<AddressUse, bool> has_tls;
   for (const auto& [use, protocol] :
@@ -231,8 +231,8 @@ std::vector<AddressReference> find_internal_addresses(const TempoProcess& proces
   return addresses;
 }
 
-// Adds the metrics-generator's remote-write addresses. They are resolved in Tempo's namespace, for
-// which the endpoints are the most reliable source.
+// Adds the metrics-generator's remote-write addresses. A host without a namespace resolves in
+// Tempo's namespace, which is taken from Tempo's Services if there are any.
 void add_remote_writes(const Installation& installation, const Value& config,
                        const Documents& documents, ExposedServices& exposed) {
   const std::string& namespace_name = exposed.endpoints.empty()

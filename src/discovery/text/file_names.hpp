@@ -43,7 +43,7 @@ class FileNames {
   // Returns the files whose names start with `prefix`, such as a directory, in sorted order.
   [[nodiscard]] std::span<const std::string_view> with_prefix(std::string_view prefix) const;
 
-  // Returns the paths with a hidden file or directory that resolve() has failed to find so far.
+  // Returns the hidden paths, such as "a/.env", that resolve() was asked for but did not find.
   [[nodiscard]] const std::set<std::string>& missing_hidden_paths() const {
     return missing_hidden_paths_;
   }

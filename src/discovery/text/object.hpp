@@ -1,5 +1,6 @@
-// Defines `Object`, a Kubernetes object or other YAML document together with kustomize's changes to
-// it, and the functions that extract declarations and gaps from a single object.
+// Defines `Object`: a Kubernetes object or other YAML document, together with kustomize's changes
+// to it. Also declares the functions that extract releases, containers and other facts from one
+// object.
 #pragma once
 
 #include <array>
@@ -54,7 +55,8 @@ struct Object {
 // Returns whether a patch to a chart's output may change Tempo's files, image or flags.
 [[nodiscard]] bool may_change_tempo(const Value& patch);
 
-// Returns the gap for a key or flag that discovery does not understand.
+// Returns a `Gap` saying that `key` is not understood and may change Tempo's settings. `key` may
+// also be a command-line flag.
 [[nodiscard]] Gap unfollowed_key_gap(Place place, std::string_view key,
                                      GapKind kind = GapKind::values);
 
@@ -67,9 +69,9 @@ struct Object {
 [[nodiscard]] std::string relative_to_subchart(const std::string& path,
                                                const std::string& subchart);
 
-// Adds a gap for each key of the mapping that is not in `known_keys`, a space-separated list. An
-// item is "key", or "key.inner" to allow only some nested keys, or "key=value" to allow only one
-// value.
+// Reports each key of the mapping that is not in `known_keys`, by adding it to `gaps`. `known_keys`
+// is a space-separated list. Each item is "key", or "key.inner" to allow only some nested keys, or
+// "key=value" to allow only one value.
 void add_gaps_for_unknown_keys(const Value& mapping, std::string_view known_keys,
                                const Documents& documents, std::vector<Gap>& gaps);
 
@@ -111,8 +113,8 @@ struct GeneratedObject {
 // text, so the file need not be valid YAML.
 [[nodiscard]] std::string find_overrides_path(std::string_view config);
 
-// Adds the mounts through which a container's `mount` exposes `source`. `source` is a volume, or
-// one source of a projected volume.
+// Appends to `mounts` the files or directory that a `volumeMounts` item puts into the container.
+// `source` is the mounted volume, or one source of a projected volume.
 void add_volume_mounts(const yaml::Value& source, const yaml::Value& mount,
                        std::vector<Mount>& mounts);
 
@@ -130,7 +132,8 @@ void add_volume_mounts(const yaml::Value& source, const yaml::Value& mount,
 // "registry:5000/grafana/tempo".
 [[nodiscard]] std::string_view image_name(std::string_view image);
 
-// Adds the object to `access_objects` if it affects whether declared tokens and limits take effect.
+// Adds the object to `access_objects` if it affects the tenants' access tokens or limits. Examples
+// are a tenant declaration, a gateway, a NetworkPolicy and an Ingress.
 void add_access_object(const yaml::Value& object, const Place& place,
                        std::vector<AccessObject>& access_objects);
 
@@ -140,8 +143,8 @@ void add_access_object(const yaml::Value& object, const Place& place,
 // Returns whether a NetworkPolicy peer matches all pods or all IP addresses.
 [[nodiscard]] bool is_allow_all_peer(const yaml::Value& peer);
 
-// Returns `gateway_rules` if the gateway's nginx.conf passes all checks, and `gateway` otherwise.
-// The gateway must be one that uses declared tokens.
+// Classifies the nginx.conf of a gateway that checks tenants' tokens. Returns `gateway_rules` if it
+// has all required rules and nothing bypasses them, and `gateway` otherwise.
 [[nodiscard]] AccessObject::Kind classify_gateway(std::string_view nginx_config);
 
 // Adds everything that the object declares, such as releases, ConfigMaps, Services and containers.

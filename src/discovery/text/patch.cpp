@@ -30,7 +30,8 @@ class StrategicMerge {
  public:
   explicit StrategicMerge(std::string kind) : kind_(std::move(kind)) {}
 
-  // Returns false if the value is to be removed.
+  // Merges `patch` into `value`, which is stored under `key`. Returns false if the patch deletes
+  // the value.
   bool merge(Value& value, const Value& patch, std::string_view key) {
     const auto directive = text_at(patch, "$patch");
     if (is_null(patch) || directive == "delete") return false;
@@ -93,7 +94,7 @@ class StrategicMerge {
   }
 
   std::string kind_;
-  bool is_top_ = true;  // a patch with a `target` may have a different kind
+  bool is_top_ = true;  // the patch's top-level `kind` and `apiVersion` are ignored
 };
 
 // Removes keys without a value ("key:"), as kustomize's merge does. An explicit `null` is kept.

@@ -28,7 +28,8 @@ class Repository {
     }
   }
 
-  // Returns the file's facts. If the file was not examined, they are empty, including `file`.
+  // Returns the file's facts. For a file that was not examined, returns empty facts, which callers
+  // recognize by the empty `file` member.
   [[nodiscard]] const FileFacts& facts_of(std::string_view file) const {
     static const FileFacts none;
     const auto found = by_file_.find(file);

@@ -16,7 +16,8 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// A construct that is part of one word, whatever it contains. "{{" starts a variable in a justfile.
+// A bracketed construct, such as "$(...)", that stays within one word even if it contains spaces.
+// "{{" starts a variable in a justfile.
 struct ShellGroup {
   std::string_view start;
   char end;

@@ -18,8 +18,8 @@ struct Expanded {
 // not expanded again.
 [[nodiscard]] Expanded expand(std::string_view text, const Variables& variables);
 
-// Returns the gap for a variable from Expanded::unknown. The reason includes the variable's name,
-// but not its default value.
+// Returns a `Gap` saying that a variable from Expanded::unknown has no known value. The message
+// includes the variable's name, but not its default value.
 [[nodiscard]] Gap variable_gap(Place place, const std::string& variable);
 
 }  // namespace tempo_admission::discovery

@@ -50,8 +50,9 @@ kube::LabelSelector release_pod_selector(const Value& object) {
   return {{{key, kube::SelectorOperator::in, {release}}}};
 }
 
-// Returns whether an ingress rule opens Tempo to everyone. Only the gossip port is harmless,
-// because Tempo serves its API on the metrics port.
+// Returns whether a NetworkPolicy's ingress rule opens Tempo's API to everyone. A rule is harmless
+// only if it is restricted to certain peers or to the gossip port. The metrics port is not
+// harmless, because it also serves the API.
 bool is_allow_all_rule(const Value& rule) {
   const auto peers = items_at(rule, "from");
   const auto ports = items_at(rule, "ports");

@@ -9,9 +9,10 @@
 
 namespace tempo_admission::discovery {
 
-// Returns one copy of the set for each list element, with the template filled in and the location
-// set to that element. Returns an empty list unless `set` is an ApplicationSet whose generators are
-// all lists with scalar fields. Addresses in the copies still point to the original template.
+// Returns one copy of the ApplicationSet for each element of its list generators, with the template
+// filled in and the location set to that element. Supports only list generators with scalar fields,
+// and returns an empty list for anything else. An `Address` in a copy still leads to the unfilled
+// template.
 [[nodiscard]] std::vector<Object> expand_application_set(const Object& set, Documents& documents);
 
 }  // namespace tempo_admission::discovery

@@ -70,8 +70,9 @@ struct AddressReader {
   const Value& object;
   std::vector<AddressReference>& references;
 
-  // Adds the address at `key` of `client`. TLS is determined only if `file` has pipelines, because
-  // otherwise another layer of values may add settings to the client.
+  // Adds the address at `key` of `client`, a data source or collector exporter. TLS is recorded
+  // only if `file` defines pipelines. Without them, `file` is incomplete, and another layer of
+  // values may add TLS settings.
   void add_client(AddressUse use, const Value& client, std::string_view key,
                   const Value& file) const {
     const Value* address = find_member(client, key);

@@ -91,8 +91,8 @@ std::vector<std::string> split_flag_value(std::string_view text) {
   return parts;
 }
 
-// Expands the variables in a path. An unknown variable at the start is dropped if its name, such as
-// $SCRIPT_DIR or $ROOT, suggests the script's directory or the repository root.
+// Expands the variables in a path. An unknown leading variable is dropped if its name suggests the
+// script's directory or the repository root: "$SCRIPT_DIR/values.yaml" gives "values.yaml".
 std::string expand_script_path(const std::string& word, const Variables& variables) {
   const auto [path, unknown] = expand(word, variables);
   const bool starts_unknown = !unknown.empty() && path.starts_with(unknown.front() + '/') &&

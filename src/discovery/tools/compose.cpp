@@ -165,8 +165,8 @@ class ComposeProject {
         variables_(read_project_variables(
             documents_.text(repository.find_first_file(directory_, {".env"})).value_or(""))) {}
 
-  // Merges all definitions of the service `declared`, which is from one of the project's files.
-  // Returns nullopt if the service cannot be running Tempo.
+  // Builds the container for the Compose service `declared`, by merging its definitions from all of
+  // the project's files. Returns nullopt if the service cannot be running Tempo.
   std::optional<Container> build_container(const Member& declared) {
     ComposeService service;
     for (const std::string& file : files_)
@@ -383,8 +383,8 @@ class ComposeProject {
            });
   }
 
-  // Returns whether some service may change the volume's owner. Any other program that can write to
-  // the volume could run chown, even if only from a script.
+  // Returns whether some service may change the volume's owner. Every program other than Tempo that
+  // mounts the volume writable counts, because it could run chown from a script.
   [[nodiscard]] bool may_change_volume_owner(const std::string& source) const {
     const auto is_writable_mount = [&](const Value& volume) {
       const auto text = expanded_text_at(volume, "");
@@ -404,8 +404,8 @@ class ComposeProject {
     return false;
   }
 
-  // Describes the volume in the format of FileSystem::volume. Returns an empty string for anonymous
-  // and in-memory volumes.
+  // Returns a string that identifies the persistent storage, such as "volume 'data'". Returns an
+  // empty string for anonymous and in-memory volumes.
   [[nodiscard]] std::string describe_storage(const std::string& source) const {
     if (source.empty()) return {};
     if (source.starts_with('.') || source.find_first_of("/~") != std::string::npos) {
@@ -457,9 +457,9 @@ std::string find_main_compose_file(const std::string& file, const Repository& re
       {"compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"});
 }
 
-// Returns the files of the project to which the service belongs. A file with a non-standard name
-// that only modifies a service of the main file is combined with it, as in `-f MAIN -f FILE`.
-// Otherwise the file is a separate project.
+// Returns the Compose files that together define the service. A file with a non-standard name is
+// normally a separate project. If it only modifies a service of the main file, the two are
+// combined, as in `-f MAIN -f FILE`.
 std::vector<std::string> find_project_files(const std::string& file, const Member& service,
                                             Repository& repository) {
   const auto main = find_main_compose_file(file, repository);
@@ -478,13 +478,15 @@ std::vector<std::string> find_project_files(const std::string& file, const Membe
   return is_in_main && !is_complete ? std::vector{main, file} : std::vector{file};
 }
 
-// Adds a gap to the containers of an included file if the including file supplies variables or more
-// files for it. Otherwise the included file is read as a separate project.
+// Handles Compose's `include`. An included file is read as a separate project, which is inaccurate
+// if the including `file` supplies variables or further files. In that case, its containers are
+// marked as only partly known.
 void add_gaps_for_includes(const std::string& file, Repository& repository,
                            std::vector<Container>& containers) {
   const auto directory = directory_of(file);
   for (const Value& item : items_at(repository.documents.root_value_of(file), "include")) {
-    // Resolving a hidden file records it as wanted, so that the search reads it.
+    // The result is unused: resolve() records a missing hidden file, so that the search reads it
+    // later.
     std::ignore = repository.names.resolve(directory, text_at_or(item, "path", text_at(item, "")));
     for (const Value& path : items_at(item, "path"))
       std::ignore = repository.names.resolve(directory, text_at(path, ""));

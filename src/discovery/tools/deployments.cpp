@@ -37,8 +37,9 @@ void define_variables_from_entries(const ConfigObject& config_object, Documents&
   }
 }
 
-// Defines the variables from one `substituteFrom` source. Returns whether all its keys are known,
-// which is false for an object that is not built with the deployer, because it may be patched.
+// Defines the variables from one `substituteFrom` source, and returns whether these are certainly
+// all of its keys. That is certain only for an object among `siblings`, the objects of the same
+// build. An object from elsewhere may be patched in unknown ways.
 bool add_substitution_source(const Value& source, std::span<const Object> siblings,
                              const Place& root, Repository& repository, Variables& variables) {
   const auto kind = text_at(source, "kind");
@@ -87,8 +88,8 @@ std::vector<DeployedDirectory> find_deployed_directories(const Object& object) {
   const Address spec = object.address.child("spec");
   if (object.kind == "Kustomization" &&
       text_at(tree, "apiVersion").starts_with("kustomize.toolkit.")) {
-    // Skips the root directory of another repository, which would be mistaken for the root of this
-    // one.
+    // A path of "./" with a source other than flux-system probably means the root of another
+    // repository. It is skipped, because it would resolve to the root of this one.
     const auto path = expanded_path_at(object, tree, "spec.path");
     const bool is_elsewhere =
         normalize_path(path).size() <= 1 &&
@@ -114,7 +115,8 @@ std::shared_ptr<const Variables> read_post_build_variables(const Object& deploye
                                  {root.file, 1, deployer.origin.place.namespace_name}, repository,
                                  variables))
       variables.unset = Variables::Unset::unknown;
-  // The tool that deploys this Kustomization may substitute these variables.
+  // An inline value may itself contain variables, which the parent Kustomization substitutes. They
+  // stay unknown if the parent is unknown.
   const Variables unknown{.has_braces = true};
   for (const Member& member : inline_variables) {
     auto value = expand(text_at(member.value, ""),

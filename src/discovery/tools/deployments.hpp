@@ -21,9 +21,10 @@ struct DeployedDirectory {
 
 [[nodiscard]] std::vector<DeployedDirectory> find_deployed_directories(const Object& object);
 
-// Returns the variables from a Flux Kustomization's `postBuild`, or an empty set without one. Its
-// ConfigMaps are looked up in `siblings`, the objects of the same build, and then nearest to
-// `root`. Values from Secrets stay unknown, because findings would reveal them.
+// Returns the variables from a Flux Kustomization's `postBuild`, which are empty if it has none. A
+// `substituteFrom` ConfigMap is looked up first in `siblings`, the objects of the same build, and
+// then in the file closest to `root`. Values from Secrets stay unknown, because findings would
+// reveal them.
 [[nodiscard]] std::shared_ptr<const Variables> read_post_build_variables(
     const Object& deployer, std::span<const Object> siblings, const Place& root,
     Repository& repository);

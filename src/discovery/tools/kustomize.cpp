@@ -30,8 +30,9 @@
 namespace tempo_admission::discovery {
 namespace {
 
-// `generators` is harmless, because it can only add objects, and a reference to one of those gets a
-// separate gap.
+// The keys of a kustomization that are emulated or harmless. `generators` counts as harmless
+// because it can only add objects. If Tempo refers to such an object, that object is reported as
+// missing.
 constexpr std::string_view known_kustomization_keys =
     "apiVersion kind metadata resources bases components configMapGenerator secretGenerator "
     "generators generatorOptions helmCharts helmGlobals patches patchesStrategicMerge images "
@@ -46,8 +47,8 @@ constexpr std::string_view known_deployer_keys =
     "forceCommonAnnotations labelWithoutSelector commonAnnotationsEnvsubst";
 constexpr std::size_t max_depth = 100;
 constexpr std::size_t max_inclusions = 100'000;  // in all builds together
-// The cache of parsed files is cleared after this many builds. That bounds memory, while a base
-// that many overlays share is still rarely parsed again.
+// The cache of parsed files is cleared after this many builds, to bound memory. Clearing it after
+// every build would parse a shared base again for each overlay.
 constexpr std::size_t roots_per_cache = 64;
 
 void add_gap_to_all(const Gap& gap, std::vector<Object>& objects) {
@@ -68,8 +69,8 @@ bool is_relevant(const FileFacts& facts) {
          std::ranges::any_of(declared.config_objects, is_labelled_as_tempo);
 }
 
-// Returns the parsed kustomization, or null if it is malformed, such as by a no-break space in a
-// key.
+// Returns the parsed kustomization, or null if it is malformed. An example is a key that contains a
+// non-breaking space.
 const Value* find_valid_kustomization(const std::string& file, Documents& documents) {
   const Value* tree = documents.find({file});
   const auto is_word = [](const Member& member) {
@@ -106,7 +107,8 @@ class KustomizeBuilder {
 
   Builds run() {
     if (std::ranges::any_of(repository_.facts, is_relevant)) find_relevant_files();
-    // A cluster's directory often contains the Flux Kustomization that deploys that same directory.
+    // Flux Kustomizations that deploy their own directory come first. They include themselves, so
+    // the next loop would not recognize them as roots.
     for (const std::string& file : self_deploying_files_) build_root(file);
     for (const std::string& file : relevant_)
       if (!includers_.contains(file)) build_root(file);
@@ -174,8 +176,8 @@ class KustomizeBuilder {
     }
   }
 
-  // Records the files that the kustomization includes. The kustomization is not kept in the cache,
-  // because few of them lead to Tempo.
+  // Records in `includers_` the files that the kustomization includes. Uses a temporary cache,
+  // because most kustomizations are unrelated to Tempo and are not needed again.
   void add_inclusion_edges(const std::string& file) {
     Documents scratch_documents = documents_.with_empty_cache();
     for (const std::string& path : included_paths(file, scratch_documents)) {
@@ -245,8 +247,9 @@ class KustomizeBuilder {
     }
   }
 
-  // Builds a kustomization that was skipped because of a limit. Its objects are still checked, but
-  // get a gap, because the effects of the including kustomizations are unknown.
+  // Builds, on its own, a kustomization that was skipped because inclusions were too deep or too
+  // many. Its objects are still checked, but are marked as only partly known, because the including
+  // kustomizations may change them.
   void build_skipped_kustomization(const std::string& file) {
     gap_above_root_ = Gap{.place = {file},
                           .reason = "the kustomizations that include this one are not followed",
@@ -255,13 +258,14 @@ class KustomizeBuilder {
     gap_above_root_.reset();
   }
 
-  // Counts one more inclusion, and returns false if that exceeds a limit.
+  // Counts one more included kustomization. Returns false if there are now too many, or if they are
+  // nested too deeply.
   bool try_count_inclusion() {
     return ++inclusions_ <= max_inclusions && active_.size() < max_depth;
   }
 
-  // Adds a gap for the build's root, at most once. The missing objects cannot carry the gap
-  // themselves.
+  // Reports that the current build stopped early, once for each build. The report points at the
+  // outermost kustomization, because the affected objects were never read.
   void report_incomplete_build(const std::string& reason) {
     if (stopped_roots_.insert(root_.text()).second)
       builds_.incomplete_build_gaps.push_back(
@@ -275,8 +279,8 @@ class KustomizeBuilder {
                             " kustomizations in all; check what kustomize build prints");
   }
 
-  // Marks the kustomization as being built. On a cycle or an exceeded limit, adds gaps to `objects`
-  // or the root, and returns false.
+  // Marks the kustomization as being built. Returns false, and records the problem, if it is part
+  // of a cycle or if inclusions are too deep or too many.
   bool try_enter_kustomization(const std::string& file, std::vector<Object>& objects) {
     const bool is_allowed = try_count_inclusion();
     if (is_allowed && active_.insert(file).second) return true;
@@ -331,8 +335,8 @@ class KustomizeBuilder {
     apply_options({file}, directory_of(file), known_kustomization_keys, objects);
   }
 
-  // Applies the components and transformers at `address`. Returns the gaps for keys that are not in
-  // `known_keys`, after adding them to all objects.
+  // Applies the components and transformers at `address`. A key that is not in `known_keys` has an
+  // unknown effect, so it is recorded as a `Gap` on every object. Also returns those gaps.
   std::vector<Gap> apply_options(const Address& address, std::string_view directory,
                                  std::string_view known_keys, std::vector<Object>& objects) {
     const Value* options = documents_.find(address);
@@ -395,7 +399,7 @@ class KustomizeBuilder {
   std::set<std::string> self_deploying_files_;
   std::set<std::string> roots_;
   std::set<std::string> stopped_roots_;  // roots already reported as incomplete
-  std::set<std::string> skipped_;        // kustomizations skipped at a limit, still to be built
+  std::set<std::string> skipped_;        // not entered because of `max_depth` or `max_inclusions`
   std::set<std::string> active_;         // the kustomizations and directories being built
   std::set<std::string> files_;          // the files of the current build
   std::size_t inclusions_ = 0;

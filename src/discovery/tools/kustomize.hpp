@@ -1,5 +1,5 @@
 // Emulates `kustomize build`, and the changes that Flux and Argo CD make to the directories that
-// they deploy. Only examined files contribute objects.
+// they deploy. Objects are read only from files that passed the search's filter for Tempo.
 #pragma once
 
 #include <set>
@@ -41,8 +41,8 @@ void apply_generators(const yaml::Value& kustomization, Documents& documents,
                       std::vector<Object>& objects);
 
 // Applies the patches, names, labels and images of the kustomization at `address`, in kustomize's
-// order. An object gets a gap for each change that is not understood. Adds the patch files to
-// `used_files`.
+// order. A change that is not understood marks the affected objects as only partly known. Adds the
+// patch files to `used_files`.
 void apply_transformers(const Address& address, Repository& repository,
                         std::vector<Object>& objects, std::set<std::string>& used_files);
 

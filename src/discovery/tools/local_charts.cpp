@@ -81,7 +81,8 @@ LocalCharts find_local_charts(const Repository& repository) {
   return charts;
 }
 
-// `helm dependency build`, which Argo CD runs, installs the locked version.
+// The lock file matters because Argo CD runs `helm dependency build`, which installs the locked
+// version.
 helm::ChartVersion resolve_locked_version(const ReleaseReference& release, Repository& repository,
                                           std::vector<Gap>& gaps) {
   helm::ChartVersion chart = release.chart;

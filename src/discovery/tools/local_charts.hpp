@@ -23,7 +23,7 @@ using LocalCharts = std::map<std::string, std::vector<ReleaseReference>, std::le
 [[nodiscard]] std::string find_chart_file(const ReleaseReference& release, const FileNames& names);
 
 // Returns the release's chart with the version that Chart.lock or helmfile.lock pins, if there is
-// such a file. Adds a gap if the lock file has no version in the requested range.
+// such a file. If the lock file has no version in the requested range, reports that in `gaps`.
 [[nodiscard]] helm::ChartVersion resolve_locked_version(const ReleaseReference& release,
                                                         Repository& repository,
                                                         std::vector<Gap>& gaps);

@@ -23,8 +23,8 @@ namespace {
 
 constexpr std::int64_t prometheus_port = 9090;
 constexpr std::string_view receiver_flag = "--web.enable-remote-write-receiver";
-// `receiver_flag` was added in Prometheus 2.33. This older feature flag was added in 2.25, and
-// Prometheus 3 ignores it.
+// The `--enable-feature` name that enables the receiver since Prometheus 2.25. Version 2.33 added
+// `receiver_flag` as its replacement, and Prometheus 3 ignores the feature.
 constexpr std::string_view receiver_feature = "remote-write-receiver";
 
 // A prometheus-community chart. Its Service is named with the release's full name plus `suffix`.
@@ -108,8 +108,9 @@ class PrometheusReader {
                    std::vector<AddressReference>& references)
       : document_(document), documents_(documents), references_(references) {}
 
-  // Reads the document. An unrecognized document that mentions the receiver may be a patch or
-  // values for any Prometheus, so it is recorded as a `receiver_flag`.
+  // Reads the document's Prometheus servers and Services. Any other document that mentions the
+  // remote-write receiver may be a patch or Helm values that enable it, so it is recorded as an
+  // `AddressUse::receiver_flag`.
   void read() {
     if (!is_object(document_) && !members_at(document_, "services").empty()) {
       for (const Member& service : members_at(document_, "services"))

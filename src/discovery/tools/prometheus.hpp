@@ -12,7 +12,8 @@ namespace tempo_admission::discovery {
 
 [[nodiscard]] bool may_concern_prometheus(std::string_view text);
 
-// Adds the document's references of the kinds `receiver_flag`, `service` and `prometheus`.
+// Adds a reference for each Prometheus server in the document, each Service that may lead to one,
+// and each setting that may enable a remote-write receiver.
 void add_prometheus_references(const yaml::Value& document, Documents& documents,
                                std::vector<AddressReference>& references);
 

@@ -34,8 +34,8 @@ const Value* find_schema_path(const Value& mapping, std::string_view path) {
   return path.empty() ? nullptr : find_path(mapping, path);
 }
 
-// Returns the schema of the tool that declares a release in `mapping`, or null. A patch for an Argo
-// CD Application may contain nothing but values.
+// Returns the schema of the tool that declares a release in `mapping`, or null. `helm.values` alone
+// identifies Argo CD, because a patch for an Application may contain nothing else.
 const ReleaseSchema* find_release_schema(const Value& mapping, std::string_view parent,
                                          std::string_view kind) {
   if (kind.starts_with("Application") && find_path(mapping, "helm.values") != nullptr)
@@ -204,9 +204,9 @@ class ReferenceReader {
       reference.layer.variables = variables_for_layer(reference, schema.substitution);
   }
 
-  // Adds a gap for each unknown key of the release. In an ApplicationSet's list element, the
-  // template determines what the keys mean, so all unknown keys share one gap of the most severe
-  // kind.
+  // Records each unknown key of the release as a reason why it is only partly known. In an
+  // ApplicationSet's list element, unknown keys are just inputs for the template. They are
+  // therefore reported once, with the most severe `GapKind` among them.
   void add_unknown_key_gaps(const Value& mapping, const ReleaseSchema& schema,
                             Origin& origin) const {
     std::vector<Gap> gaps;
@@ -267,8 +267,9 @@ class ReferenceReader {
     return std::make_shared<const Variables>(std::move(variables));
   }
 
-  // Builds the layer for a --set parameter. A value that an ApplicationSet's element has filled in
-  // does not exist at `address`, so the layer stores its text.
+  // Builds the layer for a --set parameter. The layer normally refers to the value by `address`. If
+  // the value was filled in from an ApplicationSet's element, the file has only the template there,
+  // so the layer stores the text.
   [[nodiscard]] Layer parameter_layer(const Value& value, KeyContent key_content,
                                       const Address& address, const std::string& name) const {
     Layer layer{.address = address, .parameter = name, .typing = typing_of(value, key_content)};
@@ -322,9 +323,9 @@ class ReferenceReader {
     if (contains_tempo_values(value, Packing::none, documents_)) release.has_tempo_values = true;
   }
 
-  // Records a chart or dependency from Chart.yaml as a release whose only layer is values.yaml. A
-  // dependency in a local directory is always recorded, with that directory. Other charts are
-  // recorded only if they install Tempo.
+  // Records a chart or dependency from Chart.yaml as a release whose only layer is values.yaml.
+  // Records only charts that install Tempo, and dependencies in a local directory, whose contents
+  // are not known yet.
   void add_chart(ReleaseReference release) {
     const std::string& repository = release.chart.repository;
     if (!is_listed(name_of(object_.origin.place.file), "Chart.yaml requirements.yaml")) return;

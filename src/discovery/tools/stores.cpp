@@ -220,7 +220,7 @@ std::string find_overrides_path(std::string_view config) {
     }
     const auto value = without_blanks_around(config, ":\"' \t\r\n>|-");
     const bool has_variable = value.starts_with("${");
-    // If the key has no value, the search has reached the next key.
+    // A colon here belongs to the next key, which means that the searched key has no value.
     if (!has_variable && has_any_word(value.substr(0, value.find_first_of("\r\n#,}")), {":"}))
       return {};
     return std::string(without_blanks_around(

@@ -81,8 +81,8 @@ std::optional<std::string_view> find_chart_for_values(std::string_view file,
   return std::nullopt;
 }
 
-// Searching only the examined files is enough, because values that mention Tempo's chart contain
-// the word "tempo".
+// It is enough to search `repository.facts`: a values file that mentions Tempo's chart contains the
+// word "tempo", so the search has examined it.
 std::set<std::string> find_release_templates(const Repository& repository) {
   std::set<std::string> templates;
   for (const FileFacts& facts : repository.facts) {

@@ -1,5 +1,5 @@
-// Finds the templates of a user's chart that produce a Tempo release, when only the values mention
-// Tempo's chart. Does not render them.
+// Finds the templates in a user's chart that render a Tempo release, such as a HelmRelease, and
+// take the chart's name from the values. Does not render them.
 #pragma once
 
 #include <optional>

@@ -235,8 +235,9 @@ class HelmResource {
     release_.layers.push_back(std::move(file));
   }
 
-  // Builds a layer from text in the Terraform file. Unknown expressions with spaces or quotes are
-  // replaced by a placeholder, because they could break the YAML.
+  // Builds a layer of Helm values from text in the Terraform file. A "${...}" that cannot be
+  // evaluated and contains spaces or quotes could break the YAML, so it is replaced by a
+  // placeholder.
   [[nodiscard]] Layer build_inline_layer(std::string text, std::uint32_t line) const {
     for (const std::string& expression : expand(text, *module_.variables()).unknown)
       if (const auto offset = text.find(expression);

@@ -1,5 +1,5 @@
-// A table that describes how each deployment tool declares a Helm release. A key that the tool's
-// row does not list makes the installation partial.
+// A table that describes how each deployment tool declares a Helm release. If a release has a key
+// that its tool's row does not list, the installation counts as only partly known.
 #pragma once
 
 #include <utility>
@@ -38,9 +38,11 @@ struct LayerKey {
   std::string_view superseded_by = {};  // if this key is present, the tool ignores `path`
 };
 
-// Describes how one tool declares a release. A schema matches a mapping that is the `spec` of the
-// kind `parent`, is an item of the list `parent`, or has one of the `identifying_keys`. The first
-// matching schema is used.
+// Describes how one tool declares a release. A YAML mapping uses the first schema for which one of
+// these holds:
+// - It is the `spec` of an object whose kind is `parent`.
+// - It is an item of a list whose key is `parent`.
+// - It has one of the `identifying_keys`.
 struct ReleaseSchema {
   Tool tool;
   std::string_view parent = {};
@@ -52,8 +54,8 @@ struct ReleaseSchema {
   // Other keys that cannot change the values, in the format of add_gaps_for_unknown_keys().
   std::string_view harmless_keys = {};
   Substitution substitution = Substitution::nothing;
-  // Pairs of a path from the document's root and a word. If the word appears under that path, the
-  // setting there may change the release.
+  // Settings outside the release's mapping that may change the release, as pairs of a path from the
+  // document's root and a word. A setting counts if the word appears anywhere under the path.
   std::array<std::pair<std::string_view, std::string_view>, 2> outer_settings = {};
 };
 

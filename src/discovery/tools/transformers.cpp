@@ -86,7 +86,8 @@ bool selects(const Value& target, const Object& object) {
 }
 
 // Returns whether a merge patch without a `target` has the object's kind, name and namespace. If
-// only one of the two has a namespace, kustomize would fail, so they are assumed to match.
+// only one of them has a namespace, they are assumed to match, because kustomize would otherwise
+// fail to build.
 bool patch_identifies(const Value& patch, const Object& object) {
   const auto namespace_name = text_at(patch, "metadata.namespace");
   const std::string& current_namespace = object.origin.place.namespace_name;
@@ -96,15 +97,16 @@ bool patch_identifies(const Value& patch, const Object& object) {
           is_one_of(namespace_name, {"", object.original_namespace, current_namespace}));
 }
 
-// Records a change by an overlay in another directory. That overlay then counts as the
-// installation's location.
+// Records that the overlay at `place` changes the object, if the overlay is in another directory.
+// The installation is then reported at the overlay instead of at the base.
 void record_overlay_change(Object& object, const Place& place) {
   if (directory_of(place.file) != directory_of(object.origin.place.file))
     object.origin.changed_at = place;
 }
 
-// Adds the gap to each `helmCharts` placeholder that may render the object `name`. The charts'
-// output is unknown, so only a name that clearly belongs to another chart is ruled out.
+// Handles a change to an object called `name` that may come from a kustomization's `helmCharts`.
+// The charts' output is unknown, so every `helmCharts` list gets `gap`, unless `name` clearly
+// belongs to a chart other than Tempo's.
 void add_gap_to_helm_charts(std::string_view name, const Gap& gap, std::vector<Object>& objects) {
   for (Object& object : objects) {
     const auto belongs_to_other_chart = [&](const Value& chart) {
@@ -211,8 +213,8 @@ class Transformer {
     bool has_named_target = false;
     for (Object& object : objects_) {
       if (object.kind == helm_charts_kind) continue;
-      // The patch file counts as used even if it selects none of the objects of its kind, so that
-      // it is not mistaken for a patch of a base elsewhere.
+      // Marks the patch file as used as soon as the build has an object of its kind, even if the
+      // patch selects none. An unused file would later be treated as a patch for some other base.
       if (text_at(patch_value, "kind") == object.kind) used_files_.insert(address.file);
       if (!is_patch_target(object, target, patch)) continue;
       has_named_target |= object.name == name;
@@ -251,7 +253,8 @@ class Transformer {
       entry.is_replaced |=
           std::ranges::count(members_at(*patch, "data"), entry.key, &Member::key) > 0 ||
           (patch->kind == NodeKind::sequence && mentions(*patch, {"/data/" + entry.key}));
-    // An operator resource is checked as it appears in its manifest, so a patch to it leaves a gap.
+    // TempoStack and TempoMonolithic are checked without patches, so a patch makes them only partly
+    // known.
     if (object.kind.starts_with("Tempo"))
       object.origin.gaps.push_back(unfollowed_key_gap(place, "patches"));
   }

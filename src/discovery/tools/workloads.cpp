@@ -58,8 +58,8 @@ bool may_hide_flags(const std::string& word) {
          (go_flag_name(word) == "config.expand-env" && has_any_word(word, {"$"}));
 }
 
-// Describes the mount's volume in the format of FileSystem::volume. A StatefulSet's
-// volumeClaimTemplate overrides a volume of the same name.
+// Returns a string that identifies the mount's persistent storage, such as "claim 'data'", or an
+// empty string. A StatefulSet's volumeClaimTemplate overrides a volume of the same name.
 std::string describe_mounted_storage(const Value& mount, const Value& pod, const Object& workload) {
   const auto name = text_at(mount, "name");
   const Origin& origin = workload.origin;
@@ -171,8 +171,8 @@ bool may_other_container_listen(std::int64_t port, const Value& pod, const Value
          std::ranges::any_of(items_at(pod, "spec.initContainers"), keeps_answering);
 }
 
-// Records the probed ports that must be Tempo's. A port that the container does not declare may
-// belong to any other container in the pod.
+// Records the ports of the container's probes, if only Tempo can answer on them. A port that the
+// container does not declare counts only if the pod has no other container.
 void add_probed_ports(const Value& container_spec, const Value& pod, Container& container) {
   TempoContainer& process = container.reader.process;
   process.may_get_sidecar = helm::asks_for_injection(pod);
@@ -277,8 +277,8 @@ std::string_view image_name(std::string_view image) {
   return image.substr(0, image.find(':', image.rfind('/') + 1));
 }
 
-// The flag -config.file does not identify Tempo, because Loki, Mimir and Tempo's own tools have it
-// too.
+// Tempo is recognized by the image or the container's name. The flag -config.file is not enough,
+// because Loki, Mimir and Tempo's own tools have it too.
 bool set_image_and_command(Container& container, std::string_view name, std::string image,
                            std::vector<std::string> words) {
   const auto program = name_of(image_name(image));
