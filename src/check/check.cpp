@@ -36,7 +36,8 @@
 namespace tempo_admission::check {
 namespace {
 
-// Reports end up in CI logs, so values of fromFile entries are replaced by their file's name.
+// Replaces each annotation value that the policy read with `fromFile` by the name of that file.
+// Such values may be secret, and reports end up in CI logs.
 void hide_file_values(std::vector<kube::PatchOp>& patch,
                       const std::map<std::string, std::string>& file_of_value) {
   const auto hide = [&file_of_value](std::string& value) {

@@ -12,8 +12,8 @@
 namespace tempo_admission::check {
 namespace {
 
-// Returns the locations of the rendered releases whose Services are fully known from their Helm
-// values alone.
+// Returns the locations of the Helm releases that --render has rendered, but whose Services are
+// also fully known from their values alone.
 std::set<std::string> renders_known_by_values(const ServicesByRelease& release_services) {
   std::set<std::string> renders;
   for (const auto& [release, exposed] : release_services)
@@ -22,9 +22,9 @@ std::set<std::string> renders_known_by_values(const ServicesByRelease& release_s
   return renders;
 }
 
-// Returns true if the installation takes part in linking. Helm values and their rendered output
-// describe the same installation, so only one of the two counts. The values are preferred, because
-// their findings have exact line numbers.
+// Returns true if links should be resolved against this installation. With --render, a release
+// appears twice, as Helm values and as rendered output, and only one may count. The values are
+// preferred if they determine the Services, because findings in them have exact line numbers.
 bool should_be_linked(const discovery::Installation& installation,
                       const std::set<std::string>& known_by_values) {
   if (installation.render.empty()) return true;

@@ -57,8 +57,8 @@ class MountedCheck {
     return installations;
   }
 
-  // Returns the installation together with the contents of its files. Files that no rule selects
-  // are included, because a comparison needs them too.
+  // Returns the installation together with the contents of its files. This includes files that no
+  // rule selects, because comparing the workload with its previous version needs them too.
   [[nodiscard]] ResolvedInstallation load_installation_files(const Installation& installation,
                                                              const yaml::Limits& limits) const {
     ResolvedInstallation part{installation};
@@ -78,8 +78,8 @@ class MountedCheck {
     return part;
   }
 
-  // Checks each ConfigMap of the installation. tempo.yaml comes first, so that tenants that use up
-  // the work budget cannot hide an error in it.
+  // Checks each ConfigMap of the installation. tempo.yaml is checked first, so that its errors are
+  // found even if a huge overrides file then uses up the CPU budget.
   [[nodiscard]] std::vector<CheckResult> judge(const Installation& installation) const {
     const Installation* const installation_ptr = &installation;
     CheckOptions options = options_;

@@ -33,8 +33,9 @@ namespace tempo_admission::check {
 namespace {
 using enum policy::Mode;
 
-// Returns true if the finding would block an edit once its rule is enforced. That includes an old
-// error that stops Tempo, because the ratchet tolerates it only while the file is unchanged.
+// Returns true if the finding would block an edit once its rule is enforced. That includes an
+// existing error that stops Tempo, because the webhook tolerates such an error only while the file
+// is unchanged.
 bool refuses_edit_if_enforced(const policy::Finding& finding) {
   return !finding.evidence.has(policy::Evidence::unlabelled) &&
          (denies_if_enforced(finding) || finding.what.counts_as_stopping());
@@ -49,7 +50,7 @@ bool denies_edit(const policy::Decision& decision, policy::Mode enforced) {
 // Returns `terms` adjusted to simulate an edit of every tenant. It also raises the cap on findings,
 // because the report must list every blocked tenant.
 policy::Terms with_every_tenant_edited(policy::Terms terms, const CheckResult& stored) {
-  constexpr std::size_t max_blocked_edits = 10'000;  // docs/limits.md lists it
+  constexpr std::size_t max_blocked_edits = 10'000;  // documented in docs/limits.md
   terms.edits_every_tenant = true;
   terms.max_findings = max_blocked_edits;
   terms.has_overrides_api =
@@ -59,9 +60,10 @@ policy::Terms with_every_tenant_edited(policy::Terms terms, const CheckResult& s
   return terms;
 }
 
-// Adds the findings that would block an edit to the result's blocked or audited edits. A finding
-// blocks only its own tenant if its rule has a ratchet and Tempo can run with the overrides file.
-// Otherwise it blocks every edit.
+// Adds each finding that would block an edit to `result.blocked_edits`, or to `audited_edits` if
+// its rule is not in the policy's strictest mode. A finding normally blocks every edit. It blocks
+// only its own tenant if Tempo can still run with the overrides file, and the rule tolerates
+// existing errors in unchanged tenants (the ratchet).
 void add_refused_edits(policy::Decision edit_decision, const policy::Policy& policy,
                        CheckResult& result) {
   const policy::Mode enforced = strictest_mode(policy);
@@ -89,8 +91,8 @@ void add_refused_names(const std::vector<BlockedEdit>& edits, const CheckResult&
   }
 }
 
-// Returns true if the finding denies a write because of its content. Denials because of the user
-// are ignored, since a scan does not know who will write.
+// Returns true if the finding denies a write because of the object's contents. Denials that depend
+// on who writes are ignored, since a scan does not know who that will be.
 bool refuses_content(const policy::Finding& finding) {
   return denies(finding) && finding.what.cause != Cause::caller;
 }
@@ -118,8 +120,9 @@ std::string risk_of_annotating(const kube::Object& service, const CheckResult& r
                                     : "";
 }
 
-// Returns true for a failing or duplicate scrape, unless the finding depends on how the collector
-// is configured. Such a guess must not count against enforcing.
+// Returns true for a finding that a Prometheus scrape fails or is duplicated. Findings that depend
+// on the collector's configuration are excluded, because a guess must not make a namespace look
+// unready for `enforce`.
 bool is_certain_wrong_scrape(const ReportedFinding& reported) {
   const Diagnostic& diagnostic = reported.finding.what;
   return diagnostic.code == code::manifest_scrape_fails.code ||
@@ -152,8 +155,9 @@ void add_enforcement_caveat(policy::Finding& finding, const CheckResult& result,
                 "once the webhook enforces this rule, ");
 }
 
-// Reports that a ConfigMap cannot be restored from a backup, and marks the errors that are the
-// cause as tolerated. The ratchet lets them pass in an edit, but not in a creation.
+// Reports that the webhook would refuse to restore a ConfigMap from a backup. The webhook tolerates
+// existing errors in an update, but a restore creates the object anew. The errors that would block
+// the restore are marked with `is_tolerated`.
 void report_not_restorable(const policy::Decision& creation_decision,
                            const policy::FindingCollector& collector, CheckResult& result) {
   const auto refusal = std::ranges::find_if(creation_decision.findings, refuses_content);
@@ -218,8 +222,9 @@ policy::Decision StoredObjects::decide_edit(const policy::Policy& policy,
       {.request = update, .phase = kube::Phase::mutate, .now = options_.now, .terms = terms});
 }
 
-// Records which edits the webhook would refuse or patch if the policy were enforced. Enforcing
-// raises only the policy's strictest mode, so rules in a lower mode count as audited.
+// Records which edits the webhook would refuse or patch if the policy were enforced. "Enforced"
+// means that only the rules in the policy's strictest mode are raised to `enforce`. Refusals by the
+// other rules are recorded separately, as audited.
 void StoredObjects::record_effect_of_enforcing(const kube::AdmissionRequest& update,
                                                CheckResult& result) {
   Summary summary;
@@ -295,8 +300,8 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
   adjust_findings_to_edit(decision, webhook_.mode.value_or(audit), result);
 }
 
-// Lists an unchecked file in its namespace's readiness. The file gets no finding, but a suppression
-// of scan/unguarded applies to it too.
+// Adds a file that could not be checked to the readiness summary of its namespace. The file gets no
+// finding, but it is left out of the summary if the policy suppresses scan/unguarded.
 void StoredObjects::record_unjudged_file(const NotJudgedObject& file) {
   NamespaceReadiness& readiness = stored_.namespaces[file.namespace_name];
   if (guarded_secrets_.contains(file.file + '/' + file.key)) {

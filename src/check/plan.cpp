@@ -40,8 +40,8 @@ void add_installation_once(const Installation& installation, Group& group) {
     group.installations.push_back(&installation);
 }
 
-// Returns the files that are needed to resolve a Helm release. They include the file of any other
-// release whose limits it mounts.
+// Returns the files that are needed to check a Helm release. If it mounts tenant limits that
+// another release generates, the file that declares that release is included.
 std::vector<std::string> files_of_release(const Installation& installation) {
   auto files = files_of(installation.release.value());
   files.push_back(installation.place.file);
@@ -79,8 +79,8 @@ void add_values_groups(Plan& plan) {
     if (group.kind) plan.groups.push_back(std::move(group));
 }
 
-// Adds each installation to the groups that contain its files, and creates groups for files that
-// are not manifests. `plan` must already have the groups of manifests.
+// Adds each installation to the groups that contain its files. A plain tempo.yaml or overrides file
+// gets a new group. The groups of Kubernetes manifests must already be in `plan`.
 void add_installations_to_groups(Plan& plan) {
   std::map<std::pair<InputKind, std::string>, std::size_t> group_index_by_file;
   for (std::size_t index = 0; index < plan.groups.size(); ++index)
@@ -105,8 +105,8 @@ void add_installations_to_groups(Plan& plan) {
   }
 }
 
-// Adds a group for each rendered output. Docker Compose's output gets none, because only the files
-// that it mounts are checked.
+// Adds a group for each output of --render, except for Docker Compose. For Compose, only the files
+// that its containers mount are checked.
 void add_rendered_groups(Plan& plan) {
   for (const auto& [name, output] : plan.rendered)
     if (output.render.renderer != Renderer::compose)

@@ -1,4 +1,5 @@
-// Determines which of the user's rules, limits and suppressions apply to the stored objects.
+// Determines which rules, limits and suppressions of the user's policy apply to the objects that a
+// scan finds in the cluster.
 #include "tempo_admission/check/stored_objects.hpp"
 
 #include <string>

@@ -87,8 +87,8 @@ class RenderedSurvey {
   }
 
  private:
-  // Runs discovery on one rendered output. Of the user's files, it considers mainly the ones that
-  // Compose mounts and the ones that declare chart sources.
+  // Searches one rendered output for installations. Of the user's own files, the search mainly
+  // needs those that Docker Compose mounts and those that declare where charts come from.
   Survey survey_output(FileFacts output) {
     std::vector<FileFacts> facts;
     for (const FileFacts& file_facts : facts_) {
@@ -141,15 +141,17 @@ class RenderedSurvey {
         if (gap.kind == GapKind::variable) render.gaps.push_back(gap);
   }
 
-  // Adds the installations and nested renders from a rendered output to the survey. They get the
-  // location at which the user declared the render.
+  // Adds the installations that were found in a rendered output to the survey, together with any
+  // releases in it that must be rendered next. All of them get the location of the user's original
+  // declaration.
   void merge_output_survey(Survey output_survey, Render& render) {
     const Installation declared = survey_.installations[render.installations.front()];
     replaced_.insert(render.installations.begin(), render.installations.end());
     for (const std::size_t index : render.installations)
       survey_.installations[index].render = render.place.text();
-    // Keep the references that other checks need, such as a flag that labels a ring or a Prometheus
-    // that Tempo may write to. Client addresses are checked in the user's own files.
+    // Keep the references that the link checks need, such as a flag that sets a ring's cluster
+    // label, or a Prometheus that Tempo may write to. Client addresses are skipped here, because
+    // they are checked in the user's own files.
     for (const discovery::AddressReference& reference : output_survey.external_references.mentions)
       if (reference.use >= discovery::AddressUse::ring_flag)
         survey_.external_references.mentions.push_back(reference);
@@ -167,7 +169,8 @@ class RenderedSurvey {
     for (Installation& installation : output_survey.installations) {
       relocate_to_render_source(render, installation);
       installation.tool = declared.tool;
-      // Provisioning involves several releases, but the output shows only one of them.
+      // Tenant provisioning spans several releases, but this output shows only one. So keep what
+      // was found in the user's files.
       if (declared.provisioning.is_used()) installation.provisioning = declared.provisioning;
       if (installation.tempo_version.empty()) installation.tempo_version = declared.tempo_version;
       installation.gaps.insert(installation.gaps.end(), render.gaps.begin(), render.gaps.end());
@@ -178,9 +181,9 @@ class RenderedSurvey {
     }
   }
 
-  // Removes the installations that rendered output has replaced. A Helm release is kept, because
-  // findings about its values cannot be derived from the output. The files of a build that was not
-  // rendered are still checked directly.
+  // Removes the installations whose rendered output is checked in their place. A Helm release is
+  // kept as well, because findings about its values cannot be derived from the output. If a
+  // kustomize build was not rendered, its files are still checked directly.
   void remove_replaced() {
     const auto is_covered = [this](auto& installation) {
       return rendered_files_.covered.contains(installation.place.file);

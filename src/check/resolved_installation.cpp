@@ -43,8 +43,8 @@ bool has_whole_file(const ResolvedInstallation& resolved, TextFormat format) {
   });
 }
 
-// Returns true if the part belongs to a Tempo installation, and not to a tenant declaration or an
-// unrelated chart.
+// Returns true if `part` describes a Tempo installation. Returns false for a file of declared
+// tenants, and for an unrelated chart.
 bool is_tempo_part(const ResolvedInstallation& part) {
   if (!part.setup.texts.empty()) return !has_whole_file(part, TextFormat::declared_tenants);
   const discovery::Installation& installation = part.installation;
@@ -127,8 +127,8 @@ std::vector<TempoContainer> compacting_containers(const policy::Setup& setup) {
   return containers;
 }
 
-// Keeps the overrides file only if tempo.yaml refers to it, since a ConfigMap or a chart may
-// contain one that Tempo never reads.
+// Keeps the overrides file only if Tempo is configured to read it. A ConfigMap or a chart may
+// contain an overrides file that tempo.yaml never refers to.
 void drop_unreferenced_overrides(ResolvedInstallation& resolved, bool expands_env) {
   const auto path =
       newest_overrides_file_path(resolved, expands_env, compacting_containers(resolved.setup));
@@ -150,8 +150,9 @@ bool may_mount(const ResolvedInstallation& tempo, const ResolvedInstallation& li
                             &discovery::MountedLimits::release) > 0;
 }
 
-// Fills the gap for a mounted overrides file with the limits of the matching release in
-// `without_config`. Returns that release, or null unless exactly one release matches.
+// Supplies the missing overrides file of an installation that mounts it from a release of the
+// tempo-tenants chart. `without_config` lists the candidates. Returns the release that was used, or
+// null if none or several match.
 const ResolvedInstallation* attach_mounted_limits(
     ResolvedInstallation& resolved,
     const std::vector<const ResolvedInstallation*>& without_config) {
@@ -195,8 +196,9 @@ void add_discovered_config(ResolvedInstallation& resolved) {
   if (resolved.setup.image_tag.empty()) resolved.setup.image_tag = installation.tempo_version;
 }
 
-// Gives each installation that has a tempo.yaml its overrides file, and returns the installations.
-// Limits that were attached to another installation are not returned separately.
+// Finds the overrides file of each installation that has a tempo.yaml, and returns the
+// installations. A tempo-tenants release that supplies such a file is merged into its Tempo, and is
+// not returned separately.
 std::vector<ResolvedInstallation> attach_overrides_files(
     const policy::Policy& policy, const policy::Terms& terms,
     std::map<std::string, ResolvedInstallation> by_place) {
@@ -301,7 +303,8 @@ ResolvedInstallations join_parts(const policy::Policy& policy, const policy::Ter
     std::string place = installation.place.text() +
                         (installation.readers.empty() ? part.config_map() : installation.name);
     auto whole = by_place.find(place);
-    // Overlays may put one ConfigMap, which nothing mounts, into several namespaces.
+    // Overlays may put the same unmounted ConfigMap into several namespaces. Each copy is a
+    // separate installation.
     if (whole != by_place.end() &&
         are_in_different_namespaces(whole->second.installation, installation)) {
       place += ' ' + installation.place.namespace_name;

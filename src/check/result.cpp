@@ -61,7 +61,7 @@ Summary& Summary::operator+=(const CheckReport& report) {
   files += report.files;
   objects += report.objects;
   not_judged += report.not_judged.size();
-  // A report may be produced in parts, and a single part counts all skipped files.
+  // If a report is produced in parts, one of them has the total of skipped files, so do not add.
   if (report.skipped.all() > 0) skipped = report.skipped;
   if (report.old) old = report.old;
   return *this;

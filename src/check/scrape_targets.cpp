@@ -62,8 +62,8 @@ bool matches_port_name(std::string_view pattern, std::string_view name) {
   return !is_plain && RE2::FullMatch(std::string(name), RE2(std::string(pattern), RE2::Quiet));
 }
 
-// Returns true if a monitor endpoint that specifies no port scrapes all ports. That is not assumed
-// if it has relabelings, because they may filter the ports, as Istio's do.
+// Returns true if a monitor endpoint without a port can be assumed to scrape all ports. An endpoint
+// with `relabelings` cannot, because those may filter the ports, as Istio's do.
 bool scrapes_every_port(kube::JsonValue endpoint) {
   return endpoint["relabelings"].size_hint() == 0;
 }

@@ -23,13 +23,13 @@ struct ScrapeObject {
   std::map<std::string, std::string> added = {};  // the annotations that the webhook adds
 
   [[nodiscard]] bool is_workload() const { return kind != "Service" && !kind.ends_with("Monitor"); }
-  // Returns a workload's pod template. For other kinds, the returned object is absent.
+  // Returns a workload's pod template. For other kinds, present() is false for the result.
   [[nodiscard]] kube::Object pod() const { return kube::Object(object.json()["spec"]["template"]); }
 };
 
 struct ScrapeTarget {
-  // How the target is discovered. If two mechanisms reach the same pods, the one that is listed
-  // later is easier to remove.
+  // How Prometheus discovers the target. The order matters: if two mechanisms scrape the same pods,
+  // the one that is listed later is easier to remove.
   enum class Mechanism : std::uint8_t {
     service_monitor,
     pod_monitor,

@@ -36,8 +36,8 @@ std::vector<kube::SelectorRequirement> required_labels(const kube::Object& selec
 
 }  // namespace
 
-// Indexes the object under its rarest label, because nearly all selectors share the label with the
-// application's name.
+// Indexes the object under the least used label of its selector, to keep the candidate lists short.
+// A common label such as the application's name would match nearly every selector.
 void SelectorIndex::add(const kube::Object& selecting_object) {
   const auto required = required_labels(selecting_object);
   for (const NamespaceOrAll& scope : selected_namespaces(selecting_object)) {

@@ -1,4 +1,4 @@
-// Finds the stored files whose current contents Tempo's running pods may not be using.
+// Finds running Tempo pods that may not be using the current contents of their ConfigMaps.
 #include <algorithm>
 #include <cstddef>
 #include <set>
@@ -36,8 +36,8 @@ Diagnostic not_restarted_diagnostic(const std::string& config_map, const std::st
 
 }  // namespace
 
-// Reports a retention that the running Tempo 2 ignores. That can happen if an upgrade to Tempo 3
-// was refused after tempo.yaml had already been updated.
+// Reports a retention that is set in Tempo 3's format while Tempo 2 is running, which ignores it.
+// That can happen if tempo.yaml was updated for an upgrade, and the new image was then refused.
 void StoredObjects::report_unread_retention(const discovery::Installation& tempo,
                                             ObjectsByFile& objects) {
   policy::Setup setup{.image_tag = tempo.tempo_version};
@@ -69,9 +69,12 @@ bool StoredObjects::cannot_restart(const discovery::Installation& tempo,
   });
 }
 
-// Reports workloads whose last rollout is older than their tempo.yaml. managedFields has only one
-// timestamp for all keys of a field manager. So if the overrides file is in the same ConfigMap, the
-// timestamp counts only for a workload whose checksum annotation restarts it for either file.
+// Reports workloads that have not been restarted since their tempo.yaml changed.
+//
+// The time of the change comes from managedFields, which has only one timestamp for all keys that a
+// field manager wrote. If the overrides file is in the same ConfigMap, the timestamp may belong to
+// that file instead. The workload is then reported only if it has a checksum annotation, which
+// should restart it when either file changes.
 void StoredObjects::report_not_restarted(const discovery::Installation& tempo,
                                          ObjectsByFile& objects) {
   using discovery::TempoFile;
@@ -95,9 +98,9 @@ void StoredObjects::report_not_restarted(const discovery::Installation& tempo,
   }
 }
 
-// Marks warnings that new pods will fail as uncertain if ready pods already run with the stored
-// tempo.yaml. For example, another webhook may inject a volume, or a sidecar that answers the
-// probes.
+// Marks warnings that new pods will fail as uncertain, if ready pods already run with the current
+// tempo.yaml. Something that the scan cannot see must then make them work, such as a volume or a
+// sidecar that another webhook injects.
 void StoredObjects::discount_outages_if_pods_ready(const discovery::Installation& tempo,
                                                    ObjectsByFile& objects) {
   const auto config =
@@ -119,7 +122,8 @@ void StoredObjects::discount_outages_if_pods_ready(const discovery::Installation
     if (is_outage_of_new_pods(reported.finding.what)) doubt_outage(reported.finding.what);
 }
 
-// Skips the limits of the tempo-tenants chart, because check_provisioning() reports those.
+// Reports an overrides file that is mounted with subPath, and so is never reloaded. A file from the
+// tempo-tenants chart is skipped, because check_provisioning() reports it.
 void StoredObjects::report_sub_path_overrides(const discovery::Installation& tempo,
                                               ObjectsByFile& objects) {
   const discovery::TempoFile* overrides = find_sub_path_overrides(tempo);

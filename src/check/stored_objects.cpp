@@ -83,7 +83,8 @@ std::string labels_as_json(const kube::Object& object) {
   return labels.dump();
 }
 
-// Returns when each key was last updated. Creation does not count, since pods wait for it.
+// Returns when each key was last updated. Keys that are unchanged since the ConfigMap was created
+// are omitted, because no pod can have started before that.
 std::map<std::string, std::chrono::sys_seconds> key_update_times(const kube::Object& config_map) {
   const auto created = parse_rfc3339(config_map.metadata()["creationTimestamp"].string_or_empty());
   std::map<std::string, std::chrono::sys_seconds> updates;
@@ -158,7 +159,8 @@ NotJudgedObject describe_unseen_file(const Gap& gap) {
   return unseen;
 }
 
-// Makes locations refer to lines of the ConfigMap's key, since users cannot open the manifest.
+// Makes the finding's location refer to a line within the ConfigMap key's value. A line of the
+// manifest would be useless, because a scan's manifests are not files that the user can open.
 void relocate_to_object(ReportedFinding& reported, const std::string& file) {
   const policy::Finding& finding = reported.finding;
   if (reported.in_file) reported.excerpt = {};
@@ -198,7 +200,8 @@ struct StoredObjects::IncomingObject {
                 request.object.labels().find("app.kubernetes.io/instance").value_or(""))};
   }
 
-  // Escapes non-ASCII characters, because check_all() parses YAML, which has extra line breaks.
+  // Returns the object as JSON with non-ASCII characters escaped. check_all() parses the result as
+  // YAML, which treats some of those characters as line breaks.
   [[nodiscard]] std::string manifest() const {
     auto object = nlohmann::json::parse(json, nullptr, false);
     if (!object.is_object()) return std::string(json);  // check_all() reports the error
@@ -295,7 +298,8 @@ void StoredObjects::add_config_map(const IncomingObject& item) {
     namespaces_with_tokens_.emplace(item.request.namespace_name);
 }
 
-// Also tracks unlabelled Services that select Tempo's pods, since they show which ports are used.
+// Tracks a Service that belongs to Tempo. This includes one without Tempo's labels that selects
+// Tempo's pods, because it shows which ports are in use.
 void StoredObjects::add_service(const IncomingObject& item) {
   const kube::AdmissionRequest& request = item.request;
   auto decision = policy::decide(policy_, build_question(item));
@@ -338,7 +342,8 @@ void StoredObjects::add_monitor(const IncomingObject& item) {
   }
 }
 
-// An operator resource is self-contained, so it is checked right away, as if it were created.
+// Checks a TempoStack or TempoMonolithic as if it were being created. That needs no other objects,
+// so it is done right away.
 void StoredObjects::add_operator_resource(const IncomingObject& item) {
   const kube::AdmissionRequest& request = item.request;
   if (stored_.references.contains(item.file())) return;
@@ -387,7 +392,8 @@ bool StoredObjects::selects_tracked_object(const kube::LabelSelector& selector,
   return objects != namespaces_.end() && std::ranges::any_of(objects->second, is_selected);
 }
 
-// The ConfigMap may be large and unrelated to Tempo, so it is checked alone and not tracked.
+// Lists the files that look like Tempo's in a ConfigMap that no rule selects. The ConfigMap may be
+// large and unrelated to Tempo, so it is examined now and not kept in memory.
 void StoredObjects::record_unjudged_config_map(const IncomingObject& item) {
   const std::vector<policy::NotJudged> files = not_judged(policy_, build_question(item));
   if (files.empty()) return;
@@ -437,7 +443,8 @@ void StoredObjects::merge_check_run(CheckRun run, ObjectsByFile& objects) {
   }
 }
 
-// The error is attached to the workload, because the ConfigMap may not exist.
+// Reports a file that Tempo's pods need but their ConfigMap does not provide. The error is attached
+// to the workload, because the ConfigMap may not exist.
 void StoredObjects::report_missing_file(const Gap& gap, ObjectsByFile& objects) {
   const NotJudgedObject unseen = describe_unseen_file(gap);
   const auto source = gap.source.substr(0, gap.source.rfind('/'));  // "ConfigMap/NAME"
@@ -466,7 +473,8 @@ void StoredObjects::report_on_object(const Place& place, Diagnostic problem, Obj
            *std::ranges::find(results.rbegin(), results.rend(), owner.file, &CheckResult::file));
 }
 
-// A scan cannot read the Secret, so this assumes the workload's labels, as in Tempo's charts.
+// Returns true if the webhook checks the Secret that holds `file`. A scan cannot read Secrets, so
+// this assumes that the Secret has the workload's labels, as it does in Tempo's charts.
 bool StoredObjects::is_guarded_secret(const NotJudgedObject& file,
                                       const TrackedObject& workload) const {
   kube::JsonReader reader;
@@ -565,7 +573,7 @@ void StoredObjects::judge_provisioning(const ResolvedInstallations& installation
                        unread_limits_diagnostic(file.substr(file.rfind('/') + 1)), objects);
 }
 
-// Must run after all namespaces are checked, because rings can merge across namespaces.
+// Must run after all namespaces are checked, because memberlist rings can merge across namespaces.
 void StoredObjects::judge_neighbours() {
   std::map<std::string, CheckResult*> results;  // by file
   for (CheckResult& result : stored_.report.results) results.emplace(result.file, &result);

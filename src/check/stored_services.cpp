@@ -24,8 +24,8 @@ bool is_about_missing_annotation(const policy::Finding& finding) {
   return !finding.missing.empty() || finding.what.code == code::service_would_patch.code;
 }
 
-// The hint suggests an empty patch, which makes the webhook add the annotations. A value that is
-// set with `kubectl annotate` would not follow later changes of its rule.
+// The hint suggests an empty patch, which makes the webhook add the annotations itself. It avoids
+// `kubectl annotate`, because the webhook would not update such a value when the rule changes.
 std::optional<policy::Finding> merge_missing_annotation_findings(
     std::vector<policy::Finding> findings, const kube::AdmissionRequest& service,
     const ShellCommand& kubectl) {
@@ -73,8 +73,8 @@ void copy_different_value_hints(const std::vector<policy::Finding>& different_va
     }
 }
 
-// The suggested command also removes the annotation that lists the added keys. The webhook writes
-// that annotation again if it is still needed.
+// The suggested command also removes the webhook's bookkeeping annotation, which lists the keys
+// that it added. The webhook writes that annotation again if it is still needed.
 std::optional<policy::Finding> check_leftover_annotations(const policy::Policy& policy,
                                                           const policy::Question& service) {
   const kube::AdmissionRequest& request = service.request;

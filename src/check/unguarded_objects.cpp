@@ -34,7 +34,8 @@ namespace {
 
 constexpr const char* name_label_key = "app.kubernetes.io/name";
 
-// Labelling such an object is pointless, because the operator removes labels that it did not write.
+// Returns true if tempo-operator owns the object. Adding a label to such an object is pointless,
+// because the operator removes labels that it did not write.
 bool is_managed_by_operator(const kube::Object& object) {
   return object.labels().find("app.kubernetes.io/managed-by") == "tempo-operator";
 }
@@ -116,8 +117,8 @@ policy::Finding unguarded_file_finding(const policy::Policy& policy,
   return finding;
 }
 
-// Reports nothing if `workloadMode` is below the policy's strictest mode, because enforcing the
-// policy would then not guard the workload even with the label.
+// Reports nothing if `workloadMode` is below the policy's strictest mode. The label would not help
+// then, because enforcing the policy would still leave workloads in the lower mode.
 std::optional<Diagnostic> check_unguarded_workload(const policy::Policy& policy,
                                                    const policy::Question& workload) {
   const kube::AdmissionRequest& request = workload.request;

@@ -17,20 +17,21 @@
 
 namespace tempo_admission::check {
 
-// Returns the scan/unguarded finding for one file of a ConfigMap. Its hint suggests a label or a
-// rule to add.
+// Returns the scan/unguarded finding for a ConfigMap key that no rule selects. Its hint suggests a
+// label or a rule to add.
 [[nodiscard]] policy::Finding unguarded_file_finding(const policy::Policy& policy,
                                                      const kube::AdmissionRequest& config_map,
                                                      const policy::NotJudged& not_judged,
                                                      const CheckResult& result,
                                                      const ShellCommand& kubectl);
 
-// Returns scan/unguarded if the policy would guard the workload but for the missing Tempo label.
+// Returns a scan/unguarded diagnostic if the webhook skips the workload only because it lacks
+// Tempo's label.
 [[nodiscard]] std::optional<Diagnostic> check_unguarded_workload(const policy::Policy& policy,
                                                                  const policy::Question& workload);
 
-// Returns advice to add Tempo's label to the Service. Returns nullopt unless the label would make a
-// rule annotate the Service, or would lead to a hint on how to achieve that. `json` is the
+// Returns advice to add Tempo's label to the Service, if that would help. It helps if a rule would
+// then annotate the Service, or if there would be a hint on how to make a rule do so. `json` is the
 // Service's manifest.
 [[nodiscard]] std::optional<UnselectedService> check_unlabelled_service(
     const policy::Policy& policy, const policy::Question& service, std::string_view json);

@@ -1,5 +1,5 @@
-// Builds tables of each tenant's effective limits, together with the minimum and maximum that the
-// policy allows. Formatting the tables is left to the caller.
+// Builds tables of each tenant's effective Tempo limits, such as its ingestion rate, together with
+// the minimum and maximum that the policy allows. Formatting the tables is left to the caller.
 #pragma once
 
 #include <cstdint>
@@ -19,8 +19,9 @@ namespace tempo_admission::check {
 struct BoundedLimit {
   enum class RangeStatus : std::uint8_t { within, above_max, below_min };
 
-  std::string text;              // such as "30 MB/s", "unlimited" or "unknown"
-  std::optional<double> number;  // in the unit of the bounds; infinite if there is no limit
+  std::string text;  // such as "30 MB/s", "unlimited" or "unknown"
+  // The value in the same unit as `bounds`. It is infinite if Tempo applies no limit.
+  std::optional<double> number;
   policy::NumericBounds bounds = {};
 
   [[nodiscard]] RangeStatus range_status() const {
@@ -31,7 +32,8 @@ struct BoundedLimit {
 };
 
 struct BoundedTenant {
-  std::string name;  // Credentials are redacted. "*" means all unlisted tenants.
+  // The tenant ID, with credentials redacted. "*" stands for all tenants without their own entry.
+  std::string name;
   std::vector<BoundedLimit> limits = {};  // in the order of BoundedTable::fields
 };
 
@@ -39,7 +41,8 @@ struct BoundedTenant {
 struct BoundedTable {
   Place place;
   std::set<std::string> notes;  // why a limit is unknown or does not take effect
-  // The paths of the main limits, and of all other fields that the policy bounds.
+  // The table's columns, as field paths: the numeric `main_limits`, followed by every other field
+  // for which the policy sets a minimum or maximum.
   std::vector<std::string> fields = {};
   std::vector<BoundedTenant> tenants = {};
   std::string name = {};  // The name of the Helm release, or else of a workload. It may be empty.

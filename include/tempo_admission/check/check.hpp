@@ -18,8 +18,9 @@ namespace tempo_admission::check {
 [[nodiscard]] CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
                                  std::vector<NamedText> texts);
 
-// Runs only the resolve step, without any rule. The returned run has no results. It contains the
-// parts of the installations, and lists the input that could not be understood.
+// Works out which Tempo installations the files describe, without checking any rule. The returned
+// run has no results. It has the installations in `parts`, and lists the input that could not be
+// understood.
 [[nodiscard]] CheckRun resolve_all(const policy::Policy& policy, const CheckOptions& options,
                                    std::vector<NamedText> texts);
 
@@ -40,17 +41,18 @@ struct LinkSources {
   const ServicesByRelease& of_releases;
 };
 
-// Returns the links of the installations: addresses that point to their Services, and memberlist
-// rings that could merge with each other.
+// Returns the network links of the installations: each address that points to one of their
+// Services, and each pair of memberlist rings that could merge by accident.
 [[nodiscard]] std::vector<discovery::Link> links_in(const LinkSources& sources);
 
-// Checks that each installation is compatible with its clients, its Services and other rings.
+// Checks both ends of each link, for example that a client uses the port on which Tempo listens,
+// and that two memberlist rings cannot merge.
 [[nodiscard]] CheckReport check_links(const policy::Policy& policy, const CheckOptions& options,
                                       std::span<const discovery::Link> links);
 
-// Runs the checks that need whole installations, and adds their findings to `report`: declared
-// tokens and limits that cannot take effect, and installations that delete each other's traces.
-// `parts` must contain the installation parts from all groups of files.
+// Runs the checks that need all files of an installation at once, and adds their findings to
+// `report`. They find declared tokens and tenant limits that cannot take effect, and installations
+// that delete each other's traces. `parts` must combine the `CheckRun::parts` of all earlier runs.
 void check_installations(const policy::Policy& policy, const CheckOptions& options,
                          std::vector<ResolvedInstallation> parts, CheckReport& report);
 

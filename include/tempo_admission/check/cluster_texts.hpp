@@ -12,8 +12,9 @@
 
 namespace tempo_admission::check {
 
-// Maps a pseudo file name, such as "tracing/service:a", to the object's manifest. The name has a
-// colon so that all objects are in one directory, because the checker relates files by directory.
+// Maps a pseudo file name, such as "tracing/service:a", to the object's manifest. The checker
+// relates files by directory, so the name uses a colon instead of a second slash. That keeps all
+// objects of a namespace in one directory.
 using Manifests = std::map<std::string, std::string>;
 
 // Converts a pseudo file name such as "tracing/service:a" to "tracing/service/a", for reports.
@@ -26,7 +27,8 @@ using Manifests = std::map<std::string, std::string>;
 
 [[nodiscard]] std::vector<NamedText> to_named_texts(Manifests manifests);
 
-// Returns true if the gap is a missing file that can only come from one particular ConfigMap.
+// Returns true if `gap` describes a file that Tempo is configured to read, and that only one
+// particular ConfigMap could have provided.
 [[nodiscard]] bool is_missing_config_map_file(const discovery::Installation& installation,
                                               const Gap& gap);
 

@@ -21,7 +21,8 @@ namespace tempo_admission::check {
 struct State {
   ResolvedInstallations installed;
   std::set<std::string> unjudged = {};  // files with Tempo content that was not checked
-  // Returns a file's path relative to the root directory, so that it is equal in both states.
+  // Returns a file's path relative to the root directory, so that the same file has the same name
+  // in the old and the new snapshot.
   std::function<std::string(const std::string&)> name_of = [](const auto& file) { return file; };
   std::function<std::optional<std::string>(const std::string&)> read = {};
   std::function<bool(const std::string&)> has_directory = {};
@@ -34,12 +35,14 @@ struct InstallationPair {
   const ResolvedInstallation* after = nullptr;
 };
 
-// Matches the installations of the two states, even across moved files and renamed folders, in
-// linear time. If a new overlay splits an installation off, it is paired with the original one.
+// Matches each installation in `before` with its counterpart in `after`, even if files were moved
+// or folders renamed. An installation that a new overlay derives from an existing one is paired
+// with that original. Takes linear time.
 [[nodiscard]] std::vector<InstallationPair> pair_installations(const State& before,
                                                                const State& after);
 
-// Whether the caller also reports the errors of the new files.
+// Whether the caller of compare() shows the errors in the new files to the user. If it hides them,
+// a newly broken file is reported as a possible loss of traces.
 enum class Errors : bool { reported, hidden };
 
 // Maps an error's code and tenant to the locations of the installations that have the error.
@@ -47,13 +50,15 @@ using PlacesByError = std::map<std::pair<std::string, std::string>, std::set<std
 
 struct Comparison {
   CheckReport report;
-  // The errors for which the webhook would refuse the update. An error that the base already had
-  // still blocks an update of the tenant that has it.
+  // The errors for which the webhook would refuse the update. This includes errors from before the
+  // change, if the change edits the tenant that has the error.
   PlacesByError refusals;
-  // The errors that the webhook would tolerate, because the change only improves their tenant.
+  // The errors that the webhook would tolerate, because the change only improves the settings of
+  // the tenant that has the error.
   PlacesByError improvements = {};
   std::vector<std::string> notes = {};
-  // In both lists, the first member of a pair is the location of the tenant declaration.
+  // The changes to tenants' access, and the clients that must restart because of them. The first
+  // member of each pair is the location of the file that declares the tenants.
   std::vector<std::pair<std::string, std::string>> access_changes = {};
   std::vector<std::pair<std::string, tempo::ClientRestart>> restarts = {};
 };

@@ -19,7 +19,7 @@ namespace tempo_admission::check {
 
 struct MountedCheckResult {
   std::vector<discovery::Installation> installations = {};  // each has at least one container
-  // One result for each ConfigMap and each distinct setup that reads it.
+  // One result for each combination of a ConfigMap and a `Setup` (image and flags) that reads it.
   std::vector<CheckResult> results = {};
   std::vector<policy::Setup> setups = {};  // one for each installation, with its version set
 };

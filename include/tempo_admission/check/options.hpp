@@ -32,7 +32,8 @@ enum class InputKind : std::uint8_t { manifests, overrides, helm_values, config 
 struct CheckOptions {
   InputKind input = InputKind::manifests;
   std::optional<kube::Phase> phase = {};  // nullopt: mutate, then validate the result
-  // The mode of findings that do not come from a policy rule.
+  // The value of --mode. It becomes the mode of the findings in a tempo.yaml, except for the policy
+  // violations that the webhook will see too.
   std::optional<policy::Mode> ceiling = {};
   // The current time, which commands always set. If it is nullopt, every policy entry with an end
   // date counts as expired.
@@ -44,24 +45,26 @@ struct CheckOptions {
   bool names_running_version = false;
   // The chart that Helm values are for. If empty, it is detected from the files or their keys.
   helm::ChartVersion chart = {};
-  // The installations that read the input files. They must outlive the check. If there are none,
-  // Helm values alone determine how they are merged, and other files depend only on the options
-  // above.
+  // The installations that read the input files. They must outlive the check. If the list is empty,
+  // the way in which Helm values are merged is derived from the values themselves, and all other
+  // files are checked using only the options above.
   std::span<const discovery::Installation* const> installations = {};
   // True if a directory search found the files. Documents and objects that are unrelated to Tempo
   // are then skipped.
   bool is_search = false;
-  // Maps each secret annotation value to the file that it was read from. Results show the file's
-  // name in place of the value, and no fix writes such a value.
+  // Maps each secret annotation value to the file that the policy read it from (`fromFile`).
+  // Results show the file's name instead of the value, and --fix never writes the value.
   std::map<std::string, std::string> file_of_value = {};
   bool include_installation_parts = false;  // whether to fill in CheckRun::parts
-  // The work budget that all searches for lost traces share. Null means unlimited.
+  // The CPU budget for finding changes that lose traces, shared by the whole check. Null means
+  // unlimited.
   Effort* effort_for_losses = nullptr;
-  // The Helm release to mention in the confirmations that the webhook suggests.
+  // The name of the Helm release. It is included when the webhook suggests how to confirm an
+  // intended loss of traces.
   std::string release = {};
 
-  // Returns true if the webhook runs this check for a rollout. The policy's limits on the findings
-  // and the work per file then apply.
+  // Returns true if the webhook runs this check to review a workload or an operator resource. The
+  // policy's caps on the number of findings and on the work per file then apply.
   [[nodiscard]] bool is_review() const { return tempo.asker == policy::Asker::rollout; }
   // Returns true if the user chose a namespace for the objects that have none.
   [[nodiscard]] bool has_explicit_namespace() const { return namespace_name != "default"; }

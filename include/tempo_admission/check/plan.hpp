@@ -44,7 +44,7 @@ struct Group {
   std::vector<const discovery::Installation*> installations = {};  // owned by the `Plan`
   bool is_named = false;      // the user listed at least one of the files explicitly
   std::size_t new_files = 0;  // the number of files that are in no earlier group
-  // True if a file is the input or the output of a render. No file of the group may then be edited.
+  // True if --render reads or produces one of the files. No file of the group may then be edited.
   bool is_rendered = false;
 };
 
@@ -59,7 +59,7 @@ struct Plan : RenderedFiles {
   std::vector<discovery::Installation> installations;
   std::vector<Group> groups;
   discovery::ExternalReferences surroundings;
-  std::set<std::string> wanted;  // copied from discovery::Survey::wanted
+  std::set<std::string> wanted;  // hidden files that are referenced but were not in the input
   // The part of the report that is known before any rule runs: the installations that are not Helm
   // releases, and the input that cannot be checked.
   CheckReport report;
@@ -71,16 +71,16 @@ class Planner {
   explicit Planner(std::string namespace_name) : namespace_name_(std::move(namespace_name)) {}
 
   void add(discovery::FileFacts facts);
-  // Returns the names that link other files to the added ones. The caller must also add every file
-  // that contains one of these names.
+  // Returns names that the added files refer to, such as those of mounted ConfigMaps. The caller
+  // must also add every file that contains one of these names.
   [[nodiscard]] WantedWords linking_names() const { return discovery::linking_names(facts_); }
-  // Finds the installations and groups their files. References are followed only to `files`,
-  // whether or not those were added. `read` may return any encoding. If `run` is set, each partial
-  // installation is replaced by the output of its rendering tool.
+  // Finds the installations and groups their files. A reference to a file is followed only if that
+  // file is in `files`, even if it was not passed to add(). `read` may return any encoding. If
+  // `run` is set, it renders each partly known installation with Helm or a similar tool, and the
+  // output is checked in its place.
   [[nodiscard]] Plan plan(std::vector<std::string_view> files, const discovery::ReadFile& read,
                           const RunRenders& run = {}) const;
-  // Adds the files to the plan's list of unchecked input, as plan() does for the unreadable files
-  // that it finds itself.
+  // Adds files that could not be read to `plan.report.not_judged`, the list of unchecked input.
   void list_unread(std::span<const Gap> files, Plan& plan) const;
 
  private:

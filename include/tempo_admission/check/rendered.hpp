@@ -18,8 +18,8 @@
 
 namespace tempo_admission::check {
 
-// The output of a successful render. A failed render yields an error instead, whose message must
-// not quote the tool's output.
+// The output of a tool such as Helm or kustomize. If the tool fails, an error is returned instead,
+// whose message must not quote the tool's output.
 struct RenderOutput {
   std::string text;
   bool lacks_variables = false;  // some variables were not substituted
@@ -37,9 +37,9 @@ struct RenderedFiles {
   std::set<std::string> covered;  // The user's files that are checked through the rendered output.
 };
 
-// Like discovery::survey(), but also renders installations with `run` and stores the output in
-// `rendered_files`. `read` must return that output when given its pseudo file name. If a render
-// fails, its installation is kept, with an additional gap.
+// Finds installations like discovery::survey(), but also runs Helm or a similar tool through `run`,
+// and stores the output in `rendered_files`. `read` must return that output when given its pseudo
+// file name. If the tool fails, the installation is kept, and a `Gap` records the failure.
 [[nodiscard]] discovery::Survey survey_with_rendering(std::span<const discovery::FileFacts> facts,
                                                       std::vector<std::string_view> files,
                                                       const discovery::ReadFile& read,

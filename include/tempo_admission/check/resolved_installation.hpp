@@ -1,5 +1,6 @@
-// Installations together with their `Setup`. They serve the features that need all files of an
-// installation at once, such as computing tenant limits and comparing two states.
+// Installations together with their `Setup`: Tempo's files, image and flags. They are used wherever
+// all files of an installation are needed at once, such as to compute tenant limits or to compare a
+// pull request with its base.
 #pragma once
 
 #include <cstdint>
@@ -26,14 +27,14 @@ namespace tempo_admission::check {
 struct TextSource {
   // The ConfigMap key or the file's name. Empty if a chart or the operator generates the file.
   std::string key = {};
-  // The user's files that positions map to. Positions count lines as if these files were
-  // concatenated, and the key is the number of lines that precede a file.
+  // The names of the user's source files. Line numbers run through all of them as if they were
+  // concatenated, so each file's key is the number of lines before it.
   std::map<std::uint32_t, std::string> files = {};
   // The JSON of the ConfigMap that holds the file, or of a placeholder ConfigMap.
   std::string object = {};
   policy::Holder holder = {};
-  // For limits from the tempo-tenants chart, the name of their ConfigMap. Empty if they are part of
-  // a Tempo release.
+  // If the tempo-tenants chart generates this overrides file, the name of the ConfigMap that holds
+  // it. Empty if the file is part of Tempo's own Helm release.
   std::string config_map = {};
 
   // Returns the location in the user's files of a position in `text`. If the user did not write
@@ -41,9 +42,9 @@ struct TextSource {
   [[nodiscard]] Place place_of(const policy::Text& text, Position position) const;
 };
 
-// An installation, or the part of it that some of the files describe. If the setup has several
-// complete tempo.yaml files, they are alternatives, one for each possible chart version. If it has
-// no overrides file, the tenants are unknown.
+// An installation, or the part of it that one group of files describes. `setup` may hold several
+// complete tempo.yaml files, which are alternatives: one for each possible chart version. If
+// `setup` holds no overrides file, the tenants are unknown.
 struct ResolvedInstallation {
   discovery::Installation installation;
   policy::Setup setup = {.gaps = installation.gaps};
@@ -54,8 +55,8 @@ struct ResolvedInstallation {
   [[nodiscard]] Place place_of(const policy::Text& text, Position position) const {
     return sources[setup.index_of_text(text)].place_of(text, position);
   }
-  // If this installation consists only of the limits of a tempo-tenants release, returns the name
-  // of their ConfigMap. Otherwise returns "".
+  // If this installation consists only of the overrides file that a release of the tempo-tenants
+  // chart generates, returns the name of that file's ConfigMap. Otherwise returns "".
   [[nodiscard]] std::string config_map() const {
     return sources.size() == 1 ? sources.front().config_map : "";
   }
@@ -77,7 +78,8 @@ struct ResolvedInstallation {
 
 struct ResolvedInstallations {
   std::vector<ResolvedInstallation> tempos;
-  // Declared-tenants files. They are kept separately because they do not specify an installation.
+  // The files that declare tenants and tokens. They are kept apart from `tempos`, because such a
+  // file does not say which installation it is for.
   std::vector<ResolvedInstallation> declarations;
 };
 
@@ -88,13 +90,14 @@ struct ResolvedInstallations {
 [[nodiscard]] std::map<std::string, tempo::DeclaredObjects::Tenant> declared_tenants(
     const ResolvedInstallation& resolved, const ResolvedInstallations& installations);
 
-// Returns the path of the overrides file that the tempo.yaml `config` refers to. Returns "" if it
-// has none, and nullopt if the path depends on the environment. A container's flag takes precedence
-// over tempo.yaml.
+// Returns the path of the overrides file that Tempo reads, given the contents of its tempo.yaml in
+// `config`. A container's flag takes precedence over tempo.yaml. Returns "" if no overrides file is
+// configured, and nullopt if the path depends on the environment.
 [[nodiscard]] std::optional<std::string> overrides_file_path(
     std::string_view config, bool expands_env, std::span<const TempoContainer> containers);
 
-// Merges the parts that belong to the same installation, as determined by discovery.
+// Combines partial descriptions of installations, such as one for each group of files, into whole
+// installations. Discovery has already determined which installation each part belongs to.
 [[nodiscard]] ResolvedInstallations join_parts(const policy::Policy& policy,
                                                const policy::Terms& terms,
                                                std::vector<ResolvedInstallation> parts);

@@ -63,19 +63,22 @@ struct ReportedFinding {
   std::vector<std::string> installations = {};
   // For a finding about lost traces, the affected tenants. "*" means all unlisted tenants.
   std::vector<std::string> tenants = {};
-  // The finding's path as the user wrote it, if a chart or the operator renders it as another path.
+  // The path of the field in the user's input, such as "tenantsByName.shop.write". It is set only
+  // if a chart or the operator generates a different path from it.
   std::string written_path = {};
   // Only `check --upgrade` sets `after_fix` and `is_new`.
   FixOutcome after_fix = FixOutcome::left;
   bool is_new = false;  // the currently running version does not have this finding
-  // If a finding is downgraded because its installation is only partly known, these three record
-  // its original effect.
+  // If a finding is downgraded to a warning because its installation is only partly known, these
+  // three flags record how serious it was before.
   bool may_stop_tempo = false;
   bool may_be_rejected = false;  // Tempo would refuse to load the file
   bool may_be_outage = false;
-  // Set by a scan if the finding's rule is enforced, and only the ratchet lets the finding pass.
+  // Set by a scan if the finding's rule is enforced, but the webhook allows edits because the
+  // stored object already has this error.
   bool is_tolerated = false;
-  // True if reports for people omit this finding, because another one covers the whole release.
+  // True if human-readable reports omit this finding, because the hint of an equal finding on
+  // another Service already covers the whole Helm release.
   bool is_covered_by_another = false;
 
   // Returns true if the finding has edits, and all of them can be applied to the file.
@@ -110,8 +113,9 @@ struct BlockedEdit {
   Diagnostic reason;
 };
 
-// The form of the user's input. A `file` or `part_of_file` is checked inside a placeholder
-// ConfigMap. For `part_of_file`, the result's `name` is the key of that part.
+// What the user's input was: a Kubernetes object, a plain file, or one part of a file, such as a
+// Helm value. The last two are checked inside a placeholder ConfigMap. For `part_of_file`, the
+// result's `name` is the key of that part.
 enum class Written : std::uint8_t { object, file, part_of_file };
 
 // The result for one object that a rule selects, or that an API server would refuse.
@@ -131,7 +135,8 @@ struct CheckResult {
   // For `check --upgrade`, the version that runs now. It is nullopt for objects without Tempo's
   // files.
   std::optional<tempo::Version> upgraded_from = {};
-  // The real version, such as "2.3", if it is unsupported and `upgraded_from` only approximates it.
+  // If the running Tempo is a release that this program does not support, its version, such as
+  // "2.3". `upgraded_from` is then only an approximation.
   std::string older_release = {};
   // If Tempo's version is unknown, the versions that are known to load the files.
   tempo::VersionSet loaded_by = {};
@@ -145,9 +150,11 @@ struct CheckResult {
   bool is_partial = false;  // there is no verdict, because the installation is only partly known
   // Set by a scan if no rule applies to an edit of the object, or of one of its files.
   bool is_unguarded = false;
-  bool lacks_tempo_labels = false;  // set by a scan; `scan --annotate` skips such a Service
-  bool is_upgraded = false;         // already runs the upgrade's target version or a newer one
-  // The location of the nearest installation that the object belongs to. It may be empty.
+  // Set by a scan for a Service without Tempo's labels, which `scan --annotate` skips.
+  bool lacks_tempo_labels = false;
+  bool is_upgraded = false;  // already runs the upgrade's target version or a newer one
+  // The location of the installation that the object belongs to, or "". If there are several, it is
+  // the one whose files are closest to the object's file.
   std::string installation = {};
   // The full Tempo version, including the patch number, if a flag or the policy chose it. Otherwise
   // empty.
@@ -158,7 +165,8 @@ struct CheckResult {
   // another result for the same lines already lists it.
   bool has_denial_listed_elsewhere = false;
   std::vector<BlockedEdit> blocked_edits = {};  // set only by a scan
-  // Like `blocked_edits`, but for the rules and limits that the policy sets to a lower mode.
+  // Like `blocked_edits`, but caused by rules whose mode is below the policy's strictest mode.
+  // These edits would be refused only if those rules were enforced too.
   std::vector<BlockedEdit> audited_edits = {};
 
   [[nodiscard]] bool allowed() const {
@@ -180,8 +188,9 @@ struct CheckResult {
 [[nodiscard]] bool is_failing_probe(const Diagnostic& problem);
 // Returns true if prevents_restart() or is_failing_probe() holds.
 [[nodiscard]] bool fails_new_pods(const ReportedFinding& reported);
-// Returns true for a warning that new pods will not become ready. This covers more cases than
-// is_failing_probe(), but the extra cases do not affect whether a namespace is ready for enforcing.
+// Returns true for a warning that new pods will not become ready: a probe must fail, or the
+// container cannot start. Only the first case, is_failing_probe(), counts against enforcing the
+// policy in the namespace.
 [[nodiscard]] bool is_outage_of_new_pods(const Diagnostic& problem);
 
 // Returns "KIND/NAME" for a CheckResult or a NotJudgedObject.
@@ -193,8 +202,8 @@ struct CheckResult {
 [[nodiscard]] std::map<std::string, std::string> annotations_in(
     const std::vector<kube::PatchOp>& patch);
 
-// Returns true if Tempo is known to load the object's files, if a finding explains why it does not,
-// or if the object is already upgraded.
+// Returns true if there is an answer to whether Tempo runs with the object's files: Tempo is known
+// to load them, a finding explains why it does not, or the object is already upgraded.
 [[nodiscard]] bool has_tempo_verdict(const CheckResult& result);
 
 // Calls `visit` for each finding of the result, including the suppressed ones.
@@ -219,14 +228,15 @@ struct NotJudgedObject {
   std::string key;   // a ConfigMap key, or empty for the whole object
   std::string reason;
   Written written = Written::object;
-  // The location of the installation that is only partly known because of this. It may be empty.
+  // The location of the installation that is only partly known because this object is unchecked. It
+  // may be empty.
   std::string installation = {};
   bool lacks_rule = false;  // it would be checked if a rule selected it
   std::string hint = {};    // advice for the user
 };
 
-// A Tempo Service that no rule selects. It is listed for information, and is neither a finding nor
-// a gap.
+// A Tempo Service that no rule selects. It is listed only for information, and counts neither as a
+// finding nor as unchecked input.
 struct UnselectedService {
   std::string file;
   std::uint32_t line = 1;  // where the object starts
@@ -271,8 +281,8 @@ struct CheckReport {
   // produced in parts, the count in the last part is the total.
   std::optional<std::size_t> old = {};
   std::vector<UnselectedService> unselected = {};
-  // If the input is a single Service, this explains for each of the user's rules that does not
-  // select it why not.
+  // If the input is a single Service, this has one explanation for each of the user's rules that
+  // does not select the Service.
   std::vector<std::string> missed_rules = {};
 };
 
@@ -286,7 +296,8 @@ struct CheckRun {
   std::vector<std::string> failures;   // "FILE: why it could not be judged"
   std::vector<std::string> notes;      // assumptions that were made about the input
   std::vector<std::string> fix_notes;  // what fix_all() fixed, and what it could not fix
-  // The parts of the installations, if `CheckOptions::include_installation_parts` is set.
+  // What the checked files show of each installation, for use with join_parts(). It is filled in
+  // only if `CheckOptions::include_installation_parts` is set.
   std::vector<ResolvedInstallation> parts = {};
   ServicesByRelease exposed_services = {};  // for the releases in CheckOptions::installations
 };

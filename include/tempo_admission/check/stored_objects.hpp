@@ -41,7 +41,8 @@ struct StoredKind {
   std::string_view kind;
   std::string_view resource;
   std::string_view version = "v1";
-  // For an optional kind, the Helm value that allows the scanner to list it. Otherwise empty.
+  // For an optional kind, the Helm value that grants the scan permission to list it. Otherwise
+  // empty.
   std::string_view granted_by = {};
 
   [[nodiscard]] std::string api_version() const {
@@ -100,10 +101,12 @@ struct RefusedEdits {
 struct NamespaceReadiness {
   policy::Mode mode = policy::Mode::off;  // the strictest mode that applies now
   RefusedEdits blocked = {};
-  RefusedEdits audited = {};  // also refused if the rules and limits in lower modes are enforced
+  // Edits that would be refused only if the rules in less strict modes were enforced too.
+  RefusedEdits audited = {};
   std::set<std::string> patched = {};
   std::set<std::string> unguarded = {};
-  std::set<std::string> unread_secrets = {};  // Secrets that a rule guards but a scan cannot read
+  // The Secrets that the webhook checks but a scan cannot read.
+  std::set<std::string> unread_secrets = {};
   std::set<std::string> wrongly_scraped = {};
   std::size_t errors = 0;
   bool is_cut = false;            // checking stopped early, so there may be more errors
@@ -112,7 +115,8 @@ struct NamespaceReadiness {
   bool is_complete = false;       // the scan listed and checked everything
   bool has_other_policy = false;  // the installed webhook uses a different policy
   bool runs_webhook = false;      // The webhook runs here, and never checks its own namespace.
-  bool has_unsent_rule = false;   // the API server does not send some objects that a rule selects
+  // True if a rule selects objects that the API server never sends to the webhook.
+  bool has_unsent_rule = false;
   bool is_webhook_unresponsive = false;
 };
 
@@ -124,8 +128,8 @@ struct UsedPolicy {
   std::vector<std::string> effects;
   Installed installed = Installed::unknown;
   std::string why_unknown;
-  // Lists each installed rule whose objects the API server does not send to the webhook, with the
-  // reason.
+  // The rules of the installed policy that select objects which the API server does not send to the
+  // webhook. Each entry includes the reason.
   std::vector<std::string> unsent;
 };
 
@@ -142,13 +146,15 @@ struct StoredReport {
   UsedPolicy policy;
   std::map<std::string, ObjectReference> references;  // by CheckResult::file
   std::vector<std::string> failures;                  // why objects could not be checked
-  // The parts of the installations, if `CheckOptions::include_installation_parts` is set.
+  // What the stored objects show of each installation, for use with join_parts(). It is filled in
+  // only if `CheckOptions::include_installation_parts` is set.
   std::vector<ResolvedInstallation> parts;
   std::vector<ResolvedInstallation> tempos;  // the whole installations in the checked namespaces
   std::map<std::string, NamespaceReadiness> namespaces;  // only namespaces with Tempo objects
   std::vector<UnannotatedService> to_annotate;  // empty unless InstalledWebhook::annotates is set
   std::set<std::string> unlisted_kinds;         // optional kinds that were skipped
-  std::vector<policy::Reach> reach;  // how many objects each of the user's rules and limits covers
+  // How many objects each rule and each limit of the user's policy applies to.
+  std::vector<policy::Reach> reach;
   std::vector<policy::PolicyException> suppressions;  // the suppressions that were used
 };
 
@@ -178,10 +184,12 @@ class StoredObjects {
   // Records that the scan is not allowed to list an optional kind.
   void skip(const StoredKind& kind) { stored_.unlisted_kinds.emplace(kind.kind); }
 
-  // Checks the added objects like check_all() or plan_upgrade(), except that an object is denied
-  // only if the webhook would deny an edit of it. A Service that lacks annotations gets a finding,
-  // because nothing adds them until its next write. `failures` describes the lists that could not
-  // be fetched. If there are any, no file is reported as missing.
+  // Checks the added objects like check_all() or plan_upgrade(), with two differences. An object
+  // counts as denied only if the webhook would deny an edit of it. A Service that lacks annotations
+  // gets a finding, because nothing adds them until its next write.
+  //
+  // `failures` describes the list requests that failed. If there are any, no file is reported as
+  // missing, since its ConfigMap may not have been listed.
   [[nodiscard]] StoredReport judge(std::vector<std::string> failures) &&;
 
  private:
@@ -198,7 +206,8 @@ class StoredObjects {
     std::optional<policy::Finding> unannotated = {};  // the annotations that a Service lacks
     std::vector<policy::Finding> different_values = {};
     std::optional<policy::Finding> leftovers = {};
-    std::optional<Diagnostic> unguarded = {};  // set only for a workload
+    // Set for a workload that the webhook does not check because it lacks Tempo's label.
+    std::optional<Diagnostic> unguarded = {};
     std::optional<UnselectedService> unlabelled = {};
     // The original JSON of a Service. Its managedFields show who wrote each annotation.
     std::string original_json = {};
@@ -257,7 +266,8 @@ class StoredObjects {
   void list_installation(const discovery::Installation& tempo, const ObjectsByFile& objects);
   void judge_namespace(ObjectsByFile& objects);
   void judge_provisioning(const ResolvedInstallations& installations, ObjectsByFile& objects);
-  // Checks the links between installations. A finding goes to the object that has the address.
+  // Checks the network links, such as a client's address for Tempo. Each finding is reported on the
+  // object that contains the address.
   void judge_neighbours();
   void merge_check_run(CheckRun run, ObjectsByFile& objects);
 
@@ -271,9 +281,9 @@ class StoredObjects {
   std::map<std::string, ObjectsByFile, std::less<>> namespaces_;
   std::set<std::string> mounted_objects_;  // the objects that Tempo containers mount, by file
   std::map<std::string, NotJudgedObject> not_judged_;  // by file and key
-  // The keys of `not_judged_` whose files may belong to another product.
+  // The keys in `not_judged_` of the files that may belong to another product than Tempo.
   std::set<std::string> possibly_foreign_files_;
-  // The keys of `not_judged_` whose files are in Secrets that the webhook checks.
+  // The keys in `not_judged_` of the files in Secrets, which the webhook checks but a scan cannot.
   std::set<std::string> guarded_secrets_;
   std::vector<discovery::ExposedServices> exposed_services_;
   discovery::ExternalReferences external_references_{.is_one_cluster = true};

@@ -21,7 +21,7 @@
 
 namespace tempo_admission::check {
 
-// The effective value of one limit. It never contains a credential.
+// The effective value of one of Tempo's per-tenant limits. It never contains a credential.
 struct Limit {
   enum class From : std::uint8_t { unknown, tenant, wildcard, defaults, builtin, unset };
 
@@ -30,7 +30,8 @@ struct Limit {
   std::string text = "unknown";  // human-readable; equal values have equal text
   std::uint64_t size = 0;        // in bytes or nanoseconds
   Place place = {{}, 0};         // the file is empty if the user did not write the value
-  // If the tenant omits this limit and thereby loses a different default, that default as text.
+  // A tenant's entry does not inherit Tempo's defaults. If the entry omits this limit, and the
+  // default differs from the resulting value, this is that default as text.
   std::string uninherited_default = {};
 };
 [[nodiscard]] constexpr std::string_view to_string(Limit::From from) {
@@ -67,7 +68,8 @@ struct TenantLimits {
   std::map<std::string, nlohmann::json> tokens = {};  // each declared tenant's active tokens
   // The following three flags are false if the answer is uncertain.
   bool lacks_persistent_volume = false;  // The local backend loses its traces with the pod.
-  bool sends_retry_hints = false;        // applies to the tenants that have retry_info_enabled
+  // Tempo tells throttled clients when to retry, for the tenants that set `retry_info_enabled`.
+  bool sends_retry_hints = false;
   bool has_overrides_api = false;
 
   // Returns a tenant's effective limit, whether or not the tenant has an entry. `path` must be a

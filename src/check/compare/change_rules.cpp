@@ -30,9 +30,9 @@ std::string config_map_with_contents(const TextSource& source, const policy::Tex
   return dump(object);
 }
 
-// Builds the old state for an installation that gets its first overrides file: the new ConfigMap
-// with that file emptied. Running without the file is the same as running with an empty one.
-// Returns nullopt unless the old installation is fully known.
+// Makes up the old ConfigMap for an installation that gets its first overrides file, so that there
+// is something to compare with. It is the new ConfigMap with that file emptied, because Tempo
+// treats an empty file like none. Returns nullopt if the old installation is only partly known.
 std::optional<TextSource> empty_overrides_source(const ResolvedInstallation& before,
                                                  const ResolvedInstallation* after) {
   constexpr auto format = policy::TextFormat::overrides;
@@ -52,7 +52,8 @@ std::optional<TextSource> empty_overrides_source(const ResolvedInstallation& bef
 }
 
 // Returns the JSON of the ConfigMap after the change, "" if it is deleted, or nullopt if that is
-// unknown. A chart still writes the ConfigMap after its last tenant is removed.
+// unknown. A chart's ConfigMap does not count as deleted when its last tenant is removed, because
+// the chart still generates it.
 std::optional<std::string> updated_config_map_json(const TextSource& stored,
                                                    const ResolvedInstallation* after,
                                                    policy::TextFormat format) {
@@ -65,16 +66,16 @@ std::optional<std::string> updated_config_map_json(const TextSource& stored,
                                                         : config_map_with_contents(stored, *text);
 }
 
-// Returns the setup that the webhook would see for this update: it fetches Tempo's other file, but
-// does not know the flags. If there are several candidates for the other file, they are only
-// guesses at a chart's output, and are dropped.
+// Returns what the webhook would know about Tempo during this update. It fetches the second file
+// (tempo.yaml for an update of the overrides, and vice versa), but does not see the flags. Several
+// candidates for that file are only guesses at a chart's output, so all of them are dropped.
 policy::Setup setup_for_update(const policy::Setup& full_setup, policy::TextFormat updated_format,
                                const policy::Holder& holder) {
   policy::Setup setup{.image_tag = full_setup.image_tag, .gaps = full_setup.gaps};
   for (const policy::Text& text : full_setup.texts)
     if (text.format != updated_format && text.is_whole) setup.texts.push_back(text);
   if (setup.texts.size() > 1) setup.texts.clear();
-  // A file outside a ConfigMap never reaches the webhook, so the real flags apply to it.
+  // A file outside a ConfigMap never reaches the webhook, so check it with the real flags.
   if (holder.is == policy::Holder::Is::file) setup.containers = full_setup.containers;
   return setup;
 }

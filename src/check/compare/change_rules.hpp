@@ -9,13 +9,14 @@
 
 namespace tempo_admission::check {
 
-// Returns the source of the file with this format if a real or placeholder ConfigMap holds it.
-// Returns null otherwise, or if `resolved` is null.
+// Returns the source of the installation's file of type `format`, provided that a ConfigMap holds
+// the file. A placeholder ConfigMap counts too. Returns null otherwise, or if `resolved` is null.
 [[nodiscard]] const TextSource* find_config_map_source(const ResolvedInstallation* resolved,
                                                        policy::TextFormat format);
 
-// Returns the policy's decision on updating the file with this format. A null `after` means that
-// the ConfigMap is deleted. The decision is empty if the file is unchanged or unknown.
+// Returns how the webhook would decide on the update of the installation's file of type `format`. A
+// null `after` means that the ConfigMap is deleted. The decision is empty if the file is unchanged
+// or unknown.
 [[nodiscard]] policy::Decision decide_update(const policy::Policy& policy,
                                              const CheckOptions& options,
                                              const ResolvedInstallation& before,

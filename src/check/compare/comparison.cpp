@@ -59,8 +59,9 @@ CheckResult make_installation_result(const ResolvedInstallation& resolved,
   return result;
 }
 
-// Returns the namespace that a confirmation must match, or "" if any will do. "default" counts as
-// unknown, because Helm renders a release without a namespace into it.
+// Returns the namespace for which the user must confirm a loss of traces, or "" if a confirmation
+// for any namespace will do. "default" counts as unknown, because Helm uses it for every release
+// that has no namespace.
 std::string namespace_for_confirmations(const ResolvedInstallation& resolved,
                                         const CheckOptions& options) {
   std::string namespace_name = resolved.namespace_name();
@@ -91,8 +92,8 @@ bool is_same_minor(const helm::ChartVersion& before, const helm::ChartVersion& a
   return !minor_of(before).empty() && minor_of(before) == minor_of(after);
 }
 
-// Removes the gaps for an unknown newer chart if only one of the two setups has them, so that a
-// patch release alone does not count as a change.
+// Keeps a chart's patch release from counting as a change. If only one of the two setups has the
+// `Gap` for "this chart release is too new to be known", that gap is removed.
 void ignore_patch_release_gaps(policy::Setup& before, policy::Setup& after) {
   const auto has_chart_gap = [](const policy::Setup& setup) {
     return std::ranges::any_of(setup.gaps, &Gap::is_from_newer_chart);
@@ -107,7 +108,7 @@ bool has_secret(const ResolvedInstallation& resolved) {
 }
 
 // Returns the finding with its location in the user's files. `text` is the file of `resolved` that
-// the finding's position refers to. If it is null, the finding gets no location.
+// the finding's position refers to. If `text` is null, the finding gets no location.
 ReportedFinding locate_finding(policy::Finding finding, const ResolvedInstallation& resolved,
                                const policy::Text* text) {
   ReportedFinding reported{.finding = std::move(finding)};
@@ -129,15 +130,16 @@ bool add_result_if_not_empty(CheckResult result, CheckReport& report) {
   return true;
 }
 
-// Returns true for a finding that only a comparison can produce. The ordinary check of the new
-// files reports all other findings.
+// Returns true for a finding that only a comparison of the old and new files can produce. All other
+// findings are already reported by the ordinary check of the new files.
 bool needs_both_states(const policy::Finding& finding) {
   return catalog_row(finding.what).is_about_update ||
          finding.evidence.has(policy::Evidence::inherited);
 }
 
-// Adds the losses of tenants whose overrides share a ConfigMap with a broken tempo.yaml. Such a
-// tempo.yaml does not refer to an overrides file, so only the ConfigMap's update shows the losses.
+// Reports tenants that lose traces although the new tempo.yaml is broken. A broken tempo.yaml does
+// not tell which overrides file Tempo reads, so the usual comparison finds nothing. If both files
+// share a ConfigMap, the webhook's decision on its `update` still shows the losses.
 void add_losses_despite_broken_config(const InstallationPair& pair, const policy::Decision& update,
                                       CheckResult& result) {
   const bool has_findings = !result.findings.empty() || !result.suppressed.empty();
@@ -150,8 +152,8 @@ void add_losses_despite_broken_config(const InstallationPair& pair, const policy
       result.findings.push_back({.finding = finding, .tenants = finding.losing_tenants});
 }
 
-// Removes the suggested confirmations if the update violates a retention limit, because no
-// confirmation can override that limit. The webhook does the same.
+// Removes the advice on how to confirm a loss of traces if the update also violates the policy's
+// bound on retention, because confirming cannot override that bound. The webhook does the same.
 void withhold_futile_confirmations(const policy::Decision& update, CheckResult& result) {
   if (std::ranges::none_of(update.findings, policy::denies_for_retention)) return;
   for (ReportedFinding& reported : result.findings)
@@ -208,8 +210,9 @@ class InstallationComparer {
     }
   }
 
-  // Reports the traces that other installations lose because this one starts to delete from their
-  // store. If it already deleted from that store, add_losses() covers the change.
+  // Reports the traces that other installations lose because `pair.after` starts to delete old
+  // traces from a store that they use too. If it already did so before the change, add_losses()
+  // reports the effects instead.
   void add_losses_of_others(const InstallationPair& pair, const StoreUsers& old_users,
                             CheckResult& result) {
     const auto new_user = resolve_store_user(policy_, options_, *pair.after);
@@ -228,7 +231,8 @@ class InstallationComparer {
     }
   }
 
-  // Reports the findings of the policy's rules for updates about the file with this format.
+  // Reports the findings about the update of the file of type `format` that a check of the new file
+  // alone cannot produce.
   void report_refused_changes(const InstallationPair& pair, TextFormat format,
                               CheckResult& result) {
     policy::Decision decision = decide_update(policy_, options_, *pair.before, pair.after, format);
@@ -269,8 +273,8 @@ class InstallationComparer {
             pair.after->installation.place.text());
   }
 
-  // Records the errors that are tolerated because their tenant only improves, unless another rule
-  // still reports the same error.
+  // Records the errors that the webhook tolerates because the update only improves the tenant that
+  // has them. An error is left out if another rule still reports it as an error.
   void record_improvements(const std::string& installation, const policy::Decision& update) {
     for (const policy::Finding& finding : update.findings)
       if (finding.excuse == policy::Excuse::improvement)

@@ -24,8 +24,8 @@ bool policy_downgrades_closed_port(const policy::Policy& policy, const CheckOpti
   return finding.what.severity != Severity::error;
 }
 
-// Returns true unless there are unread values or patches, which could change the port or the
-// probes. A missing file cannot.
+// Returns true if Tempo's ports and probes are certain. Unread Helm values or patches could change
+// them, whereas a missing file cannot.
 bool are_ports_and_probes_known(const ResolvedInstallation& tempo) {
   return std::ranges::all_of(tempo.setup.gaps,
                              [](const Gap& gap) { return gap.kind == GapKind::file; });

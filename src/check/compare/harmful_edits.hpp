@@ -8,7 +8,8 @@
 
 namespace tempo_admission::check {
 
-// `before` and `after` are the installation parts of the same files before and after the edits.
+// Returns true if applying automatic fixes could make Tempo lose traces. `before` and `after` are
+// the installations that the same files describe before and after the fixes.
 [[nodiscard]] bool edits_may_lose_traces(const policy::Policy& policy, const CheckOptions& options,
                                          std::vector<ResolvedInstallation> before,
                                          std::vector<ResolvedInstallation> after);

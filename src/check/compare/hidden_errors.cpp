@@ -22,8 +22,8 @@
 namespace tempo_admission::check {
 namespace {
 
-// A report with this many errors may be truncated. An error that is missing from it is then not
-// necessarily hidden by a later file.
+// With this many errors, the report for the merged values may be truncated. The search for hidden
+// errors is then skipped, because an error could be absent merely due to the truncation.
 constexpr std::size_t truncation_threshold = 100;
 
 // Identifies an error by its key in the Helm values, its code and its path.
@@ -33,8 +33,8 @@ ErrorIdentity error_identity(const CheckResult& result, const ReportedFinding& r
   return {result.name, reported.finding.what.code, reported.finding.what.path};
 }
 
-// Checks the merged `values`, and returns the results that have errors in the last file which are
-// not in `known_errors`. All other findings are removed from these results.
+// Checks the merged `values`, and returns the errors that are in the last file and not in
+// `known_errors`. They are returned in their results, from which all other findings are removed.
 std::vector<CheckResult> find_additional_errors(const CheckOptions& options,
                                                 std::span<const NamedText> values,
                                                 const std::set<ErrorIdentity>& known_errors,
@@ -64,7 +64,8 @@ ReportedFinding to_hidden_error_warning(ReportedFinding reported, const std::str
   return reported;
 }
 
-// Returns the result in `merged` for the same key of the values as `earlier`. Creates it if needed.
+// Returns the result in `merged` that is about the same Helm key as `earlier`. Creates it if
+// needed.
 CheckResult& find_or_add_result(const CheckResult& earlier, CheckReport& merged) {
   const auto existing = std::ranges::find(merged.results, earlier.name, &CheckResult::name);
   if (existing != merged.results.end()) return *existing;
@@ -93,7 +94,7 @@ void report_hidden_errors(const policy::Policy& policy, const CheckOptions& opti
   const std::span files(values);
   for (std::size_t index = 0; index + 1 < files.size(); ++index) {
     auto hidden = find_additional_errors(options, files.subspan(index, 1), known_errors, policy);
-    // An overlay may rely on the files before it.
+    // The file may rely on the files before it, so check that the errors remain with those.
     if (index > 0 && !hidden.empty())
       hidden = find_additional_errors(options, files.first(index + 1), known_errors, policy);
     for (CheckResult& earlier : hidden)

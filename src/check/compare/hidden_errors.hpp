@@ -10,8 +10,9 @@
 
 namespace tempo_admission::check {
 
-// Adds a warning to `merged`, the report for all `values` together, for each error that it lacks
-// but that a file has both on its own and when merged over the preceding files.
+// Adds a warning to `merged` for each error that a later values file hides. `merged` is the report
+// for all `values` together. An error counts only if its file has it both when checked alone and
+// when merged over the preceding files.
 void report_hidden_errors(const policy::Policy& policy, const CheckOptions& options,
                           std::vector<NamedText> values, CheckReport& merged);
 

@@ -62,7 +62,8 @@ std::string concatenated_contents(const Candidate& candidate) {
   return contents;
 }
 
-// The keys by which installations are matched, from the most to the least reliable.
+// Functions that compute a key for matching an old installation with a new one. They are tried in
+// order, from the most to the least reliable.
 using Trait = std::string (*)(const Candidate&);
 constexpr auto traits = std::to_array<Trait>({
     [](const Candidate& candidate) { return candidate.file + '\n' + candidate.identity; },
@@ -91,7 +92,8 @@ constexpr auto traits = std::to_array<Trait>({
     [](const Candidate&) { return std::string(); },  // matches if only one is left in each state
 });
 
-// Whether installations that share a key within one state stay unpaired, or are paired in order.
+// What to do if several old or several new installations have the same key: leave them unpaired, or
+// pair them in file order.
 enum class Ties : bool { leave_unpaired, pair_in_order };
 
 void pair_by_trait(Trait trait, Ties ties, std::vector<Candidate>& old_candidates,
@@ -111,7 +113,8 @@ void pair_by_trait(Trait trait, Ties ties, std::vector<Candidate>& old_candidate
   }
 }
 
-// Maps a file and an installation's identity to the first such installation that uses the file.
+// Maps a file name and an identity ("NAMESPACE/NAME") to the first installation with that identity
+// that uses the file.
 using FileUsers = std::map<std::pair<std::string, std::string>, const ResolvedInstallation*>;
 
 FileUsers index_file_users(const std::vector<Candidate>& candidates) {
@@ -122,9 +125,10 @@ FileUsers index_file_users(const std::vector<Candidate>& candidates) {
   return users;
 }
 
-// Returns an installation of the `other` state that shares a file and the identity with an unpaired
-// candidate, or null. An overlay that changes nothing counts as one installation with its base, so
-// the candidate may exist in that form if its directory is in the other state.
+// Finds a counterpart for an unpaired `candidate`: an installation in the `other` snapshot with the
+// same namespace and name, and a file in common. Returns null if there is none. This covers an
+// overlay that changes nothing, which discovery counts as the same installation as its base. The
+// overlay's directory must therefore exist in `other` too.
 const ResolvedInstallation* find_related_installation(const Candidate& candidate,
                                                       const FileUsers& users, const State& other) {
   if (!other.has_directory || !other.has_directory(candidate.directory())) return nullptr;
@@ -134,8 +138,8 @@ const ResolvedInstallation* find_related_installation(const Candidate& candidate
   return nullptr;
 }
 
-// Returns true if an installation in `state` mounts these limits. Limits that used to stand alone
-// are then part of that installation, and have not been removed.
+// Returns true if an installation in `state` mounts the overrides file of the tempo-tenants release
+// `limits`. That release is then part of the installation, and must not be reported as removed.
 bool is_mounted_in(const State& state, const Candidate& limits) {
   const auto is_same_limits = [&](const discovery::MountedLimits& mounted) {
     return mounted.config_map == limits.installed->config_map() &&

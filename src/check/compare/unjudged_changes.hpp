@@ -1,5 +1,5 @@
-// Compares files that cannot be checked, such as templates and encrypted values, line by line, so
-// that a change that loses traces does not go unnoticed there.
+// Warns about risky changes in files that cannot be checked, such as templates and encrypted
+// values. Their lines are compared, so that a change that loses traces does not go unnoticed.
 #pragma once
 
 #include <set>
@@ -10,7 +10,8 @@
 
 namespace tempo_admission::check {
 
-// Returns the files that declare the installation, hold its Helm values, or contain its gaps.
+// Returns the files that declare the installation, hold its Helm values, or contain settings of it
+// that could not be resolved.
 [[nodiscard]] std::set<std::string> source_files_of(const ResolvedInstallation& resolved);
 
 // Returns the unchecked files that exist in both states and differ in a line about retention,

@@ -18,10 +18,10 @@ struct MarkedText {
   std::vector<Range> edited;
 };
 
-// Returns true if both are valid YAML with the same documents, keys and values, in the same order
-// and nesting. Nodes that an edit touches, and everything below an edited key, are ignored. YAML
-// that is embedded in an edited string is compared in the same way. Takes linear time, plus one
-// binary search per value.
+// Returns true if both texts are valid YAML, and have the same documents, keys and values in the
+// same order and nesting. Nodes that an edit touches, and everything below an edited key, are
+// ignored. YAML that is embedded in an edited string is compared in the same way. Takes linear
+// time, plus one binary search per value.
 [[nodiscard]] bool have_same_untouched_values(const MarkedText& before, const MarkedText& after);
 
 }  // namespace tempo_admission::check

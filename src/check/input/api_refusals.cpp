@@ -47,8 +47,8 @@ constexpr std::array<JudgedKind, 5> judged_kinds = {{
 }};
 
 // Returns true if `api_version` and `kind` match `supported`, allowing a typo in one of the two. An
-// apiVersion with a dot is not treated as a typo, because it belongs to a custom resource, which
-// may have a kind of the same name.
+// apiVersion with a dot is never a typo: it belongs to a custom resource, such as Knative's
+// Service, whose kind may have the same name.
 bool is_close_to_kind(const JudgedKind& supported, std::string_view api_version,
                       std::string_view kind) {
   if (equals_ignoring_case(api_version, supported.api_version))
@@ -73,8 +73,8 @@ Diagnostic unknown_name_error(const FindingInfo& info, const std::string& noun,
                         "': the API server refuses the object");
 }
 
-// Reports an unknown kind that has `data`, which in v1 only ConfigMaps and Secrets have. It does
-// not guess between the two, because a Secret must not be shown or edited as a ConfigMap.
+// Reports a v1 object that has `data` but an unknown kind. It must be meant as a ConfigMap or a
+// Secret. The kind is not corrected, because a wrong guess would show or edit a Secret's contents.
 std::vector<Diagnostic> refuse_other_kind_with_data(const yaml::Value& object) {
   const bool has_data = find_member(object, "data") || find_member(object, "binaryData");
   if (!has_data || text_of(object, "apiVersion") != "v1") return {};

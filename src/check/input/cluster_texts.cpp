@@ -32,8 +32,8 @@ std::vector<NamedText> to_named_texts(Manifests manifests) {
   return texts;
 }
 
-// Returns false if another source of a projected volume could provide the file, or if its path
-// contains a variable.
+// The file does not count as missing if its path contains a variable, or if another source of the
+// same projected volume could provide it.
 bool is_missing_config_map_file(const discovery::Installation& installation, const Gap& gap) {
   for (const discovery::WorkloadContainer& reader : installation.readers)
     for (const auto& [path, object, source, is_sub_path] : reader.mounts)

@@ -17,9 +17,9 @@ namespace tempo_admission::check {
 // Not thread-safe.
 class RequestReader {
  public:
-  // Parses `json`, which is the object of `creation`, possibly patched. Every request that this
-  // class returns refers to the arguments, and is valid until the next call. An error explains why
-  // the webhook would not answer with HTTP 200.
+  // Builds the request that creates an object. `json` is the object of `creation`, possibly
+  // patched. A returned error explains why the webhook would not answer with HTTP 200. With all of
+  // these methods, the request points into the arguments, and is valid until the next call.
   [[nodiscard]] Result<kube::AdmissionRequest> read(const Creation& creation,
                                                     const std::string& json);
   [[nodiscard]] Result<kube::AdmissionRequest> read_review(const std::string& json);

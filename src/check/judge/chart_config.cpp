@@ -61,8 +61,9 @@ std::vector<policy::ChosenVersion> split_into_single_versions(policy::ChosenVers
   return versions;
 }
 
-// Returns the file of the first chart release that installs `version` or a later Tempo, or else the
-// last file.
+// Returns the generated tempo.yaml to check for Tempo `version`. `files` has one for each possible
+// chart release, oldest first. It picks the first release that installs this or a later Tempo, and
+// otherwise the last one.
 const TenantFile& file_for_version(std::span<const TenantFile> files, tempo::Version version) {
   const auto found = std::ranges::find_if(files, [version](const TenantFile& file) {
     const auto chart_version = tempo::parse_version(file.tempo.of_chart);
@@ -84,10 +85,10 @@ bool is_certain(const Diagnostic& diagnostic, const TenantFile& file, const Line
   return file.is_exact || file.is_written || !is_about_absence(diagnostic);
 }
 
-// Returns true if a finding about a field that the chart itself writes should be reported. An error
-// that stops Tempo is reported if this version certainly runs with this chart, unless a Helm error
-// about the values explains it. Most other findings are reported only if no unknown values can
-// replace the field.
+// Returns true if a finding should be reported although it is about a field that the chart's
+// templates write. Such a finding needs more certainty. An error that stops Tempo requires that
+// this Tempo version is known to run with this chart, and that no error in the Helm values already
+// explains it. Most other findings require that all Helm values are known.
 bool should_report_chart_field(const Diagnostic& diagnostic, const CheckOptions& options,
                                tempo::Version version, const TenantFile& file) {
   const auto installed = installed_version(file);
@@ -96,12 +97,13 @@ bool should_report_chart_field(const Diagnostic& diagnostic, const CheckOptions&
   if (diagnostic.stops_tempo())
     return runs_chart && std::ranges::none_of(file.changes, &Diagnostic::stops_tempo);
   if (file.is_of_operator) return file.is_whole && diagnostic.from_policy;
-  // The new chart writes these blocks for components that the old one did not run.
+  // After an upgrade, the chart writes these sections for components that did not run before, so
+  // their changed defaults affect nobody.
   if (diagnostic.code == code::config_changed_default.code)
     return !diagnostic.path.starts_with("live_store.") &&
            !diagnostic.path.starts_with("block_builder.");
-  // The memory ballast is reported only if no other values can change the memory limit, so that
-  // finding is certain too.
+  // A finding about the memory ballast is safe to report, because its rule already requires that no
+  // unknown values can change the memory limit.
   return file.is_whole ||
          (runs_chart && is_one_of(diagnostic.code, {code::config_broken_ring.code,
                                                     code::manifest_memory_ballast.code}));
@@ -140,8 +142,8 @@ void ignore_unknown_values(InputResult& input_result, Gaps gaps) {
     input_result.result.tempo_accepts = input_result.result.tempo_runs = std::nullopt;
 }
 
-// Lowers the impact of the legacy overrides format if the chart itself writes that format and has
-// no key for the scoped one.
+// Lowers the impact of the finding about the legacy overrides format if the user cannot avoid it:
+// the chart itself writes that format, and has no Helm key for `overrides.defaults`.
 void lower_impact_of_chart_format(InputResult& input_result,
                                   const policy::FindingCollector& collector) {
   for (ReportedFinding& reported : input_result.result.findings) {
@@ -155,8 +157,8 @@ void lower_impact_of_chart_format(InputResult& input_result,
   }
 }
 
-// Keeps only the findings that should be reported for this version. If an error that stops Tempo is
-// dropped, the verdict becomes unknown.
+// Keeps only the findings that should be reported for this Tempo version. If an error that stops
+// Tempo is dropped, it becomes unknown whether Tempo loads the file.
 VersionResult filter_findings_for_version(InputResult input_result, const CheckOptions& options,
                                           tempo::Version version) {
   const TenantFile& file = *input_result.rendered_config;
@@ -186,9 +188,10 @@ VersionResult filter_findings_for_version(InputResult input_result, const CheckO
   return {std::move(input_result), loads, version};
 }
 
-// Returns a sort key that is lowest for the version that fits the file best. A version that rejects
-// only the chart's own fields ranks last. Otherwise fewer rejections rank first, and then deeper
-// paths, which show that the version knows more of the file.
+// Returns a sort key that is lowest for the Tempo version that fits the file best. A version ranks
+// last if it rejects only fields that the chart itself writes. The others are ranked by the number
+// of rejections, fewest first. Ties go to the version whose findings have deeper paths, because it
+// recognizes more of the file.
 auto version_fit_rank(const VersionResult& version_result) {
   std::ptrdiff_t refusals = 0;
   std::ptrdiff_t depth = 0;
@@ -210,8 +213,8 @@ std::pair<std::string, Position> code_and_values_position(const ReportedFinding&
   return {diagnostic.code, file.key_of ? file.key_of(diagnostic.path).position : Position()};
 }
 
-// Downgrades errors about fields that only the newest Tempo knows, because a later operator may run
-// that version.
+// Downgrades errors about unknown fields that the newest Tempo does know, because a future release
+// of tempo-operator may run that Tempo.
 void downgrade_newer_fields(CheckResult& result) {
   for (ReportedFinding& reported : result.findings) {
     const Diagnostic& diagnostic = reported.finding.what;
@@ -224,11 +227,12 @@ void downgrade_newer_fields(CheckResult& result) {
   }
 }
 
-// Merges the results for all versions that may run. The values are refused only if every version
-// refuses them. Any other finding is kept only if every version that loads the file has it.
+// Merges the results for all Tempo versions that may run. The file counts as rejected only if every
+// version rejects it. Any other finding is kept only if it occurs with every version that loads the
+// file.
 InputResult merge_version_results(std::vector<VersionResult> by_version) {
-  // Our model of the operator generates a file for Tempo 2, so the results for Tempo 3 count only
-  // if there are no others.
+  // This program imitates the tempo.yaml that tempo-operator generates for Tempo 2. So the results
+  // for Tempo 3 count only if there are no others.
   const auto is_too_new = [](const VersionResult& candidate) {
     return candidate.input_result.rendered_config->is_of_operator &&
            candidate.version >= tempo::Version::v3_0;

@@ -25,8 +25,8 @@ bool contains_unresolved_variable(std::string_view text, Gaps gaps) {
   });
 }
 
-// Returns true if the finding is about a field that a parameter with an unknown value sets, or
-// reports that the block around that field is empty.
+// Returns true if the finding is about a field that is set by a Helm parameter whose value is
+// unknown. A finding that the field's parent section is empty counts too.
 bool is_about_unknown_parameter(const Diagnostic& diagnostic, const InputResult& input_result,
                                 Gaps gaps) {
   if (gaps.empty() || diagnostic.path.empty() || !input_result.rendered_config ||
@@ -41,8 +41,9 @@ bool is_about_unknown_parameter(const Diagnostic& diagnostic, const InputResult&
   });
 }
 
-// Returns true if an edit that moves values could overwrite something unknown. If the gap is a
-// single unknown value, that happens only if the edit contains every key of its path.
+// Returns true if an edit that moves Helm values could overwrite the unknown input that `gap`
+// describes. If only one value is unknown, such as `a.b`, the edit must contain both `a` and `b` to
+// conflict.
 bool edit_may_conflict_with_gap(const Gap& gap, const Edit& edit) {
   if (gap.kind == GapKind::file) return false;
   const auto path = names_in_path(gap.only_value);
@@ -52,8 +53,8 @@ bool edit_may_conflict_with_gap(const Gap& gap, const Edit& edit) {
   return gap.kind == GapKind::patch || std::ranges::all_of(path, is_in_edit);
 }
 
-// Downgrades the finding. An edit that moves Helm values to another key is kept if no gap can hide
-// a value at that key.
+// Downgrades the finding to a warning, which normally removes its edits. An edit that moves Helm
+// values to another key is kept, provided that no unknown input may already set that key.
 void downgrade_keeping_safe_edits(Gaps gaps, ReportedFinding& reported) {
   Diagnostic& diagnostic = reported.finding.what;
   const bool is_move = diagnostic.code == code::values_ignored_key.code;

@@ -1,4 +1,5 @@
-// Downgrades or drops the findings that the unknown parts of an installation could invalidate.
+// Downgrades or drops findings that may be wrong because part of the installation is unknown, such
+// as a values file that is not in the repository. Each unknown part is a `Gap`.
 #pragma once
 
 #include <span>
@@ -18,13 +19,13 @@ using Gaps = std::span<const Gap>;
 // Turns the finding into a warning without edits.
 void downgrade_to_warning(ReportedFinding& reported);
 
-// Drops the findings about a value that contains an unresolved variable, or about a field that a
-// parameter with an unknown value sets. A finding about the key of a value with such a variable is
-// only downgraded.
+// Drops the findings about values that are not really known: a value that contains an unresolved
+// variable, or one that an unknown Helm parameter sets. If only the value has such a variable and
+// the finding is about its key, the finding is downgraded to a warning instead.
 void drop_findings_on_unknown_values(InputResult& input_result, Gaps gaps);
 
-// Downgrades the findings that the gaps could invalidate. The verdict on whether Tempo runs becomes
-// unknown, unless an error that stops Tempo remains.
+// Downgrades to warnings the findings that the unknown input in `gaps` could invalidate. Whether
+// Tempo runs then becomes unknown, unless an error that stops Tempo remains.
 void downgrade_uncertain(CheckResult& result, Gaps gaps);
 
 }  // namespace tempo_admission::check

@@ -33,8 +33,8 @@ bool stops_tenant_on_purpose(const ReportedFinding& reported) {
          !reported.may_be_outage;
 }
 
-// Rules out an outage for tenant entries that Tempo never applies to a span, or that refuse all
-// spans on purpose.
+// Clears the "outage" impact of findings about tenant entries that no span depends on. These are
+// entries that Tempo never applies, and entries that refuse all spans on purpose.
 void rule_out_unused_entry_outages(CheckResult& result) {
   bool is_unread = false;
   bool is_single_tenant = false;
@@ -66,7 +66,7 @@ bool is_scaled_to_zero(const policy::Setup& setup) {
 bool matters_in_unused_values_file(const ReportedFinding& reported) {
   const Diagnostic& problem = reported.finding.what;
   const bool is_lowered_error = catalog_row(problem).effect != Effect::warning;
-  // Whether these two are outages depends on the pod's other containers, which are not known.
+  // Whether a port finding is an outage depends on the pod's other containers, which are unknown.
   const bool is_about_port = is_one_of(
       problem.code, {code::config_closed_port.code, code::config_unreachable_receiver.code});
   return is_lowered_error || reported.may_be_outage || is_about_port ||

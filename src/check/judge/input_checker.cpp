@@ -32,8 +32,9 @@ namespace {
 
 using policy::TextFormat;
 
-// Fails if the user explicitly passed a file of tenants that no policy rule covers. If a search
-// found the file, that is not an error, and the only check is whether Tempo loads it.
+// Fails if the user explicitly passed an overrides or declared-tenants file that no policy rule
+// covers. A file that a directory search found needs no rule: it is then only checked for whether
+// Tempo loads it.
 Result<void> require_rule(const policy::Policy& policy, const CheckOptions& options,
                           TextFormat format) {
   if (format == TextFormat::config || options.is_search) return {};
@@ -46,9 +47,10 @@ Result<void> require_rule(const policy::Policy& policy, const CheckOptions& opti
   return {};
 }
 
-// Sets the mode of the findings in a tempo.yaml to `ceiling`, or else to enforce, because Tempo
-// does not start with a bad file in any mode. A violation of the policy's limits keeps its mode if
-// the file will pass through the webhook.
+// Sets the mode of the findings in a tempo.yaml to `ceiling` (the --mode flag), or else to
+// `enforce`. Their rule's mode does not matter, because Tempo never starts with a bad file. The
+// exception is a violation of the policy's own bounds in a file that the webhook will see, which
+// keeps its mode.
 void override_finding_modes(std::optional<policy::Mode> ceiling, bool passes_webhook,
                             CheckResult& result) {
   for_each_finding(result, [&](ReportedFinding& reported) {
@@ -69,7 +71,8 @@ InputResult make_config_map_result(const CheckInput& input, const std::string& n
   return input_result;
 }
 
-// Clears the verdict and the patch of an object that the API server refuses before any webhook.
+// Clears the patch and the answer to whether Tempo loads the object's files. Neither applies to an
+// object that the API server refuses before it calls any webhook.
 void clear_verdict(CheckResult& result) {
   result.tempo_accepts.reset();
   result.tempo_runs.reset();
@@ -117,7 +120,8 @@ Diagnostic webhook_refusal_diagnostic(const CheckResult& actual_result,
                  webhook_refusal_hint(actual_result, webhook_result, refusal), cause.path);
   problem.tenant_name = cause.tenant_name;
   problem.hint_paths = cause.hint_paths;
-  // It is unknown whether this Tempo version loads the file, so the webhook may be right.
+  // The file has a field from a newer Tempo, so the real Tempo may reject it too. The webhook may
+  // then be right.
   if (has_newer_field(actual_result)) problem.severity = Severity::warning;
   return problem;
 }
@@ -203,7 +207,7 @@ void InputChecker::report_webhook_refusal(InputResult& input_result) {
                           : evaluator_.evaluate_object(webhook_input, stored_)
                                 .value_or(std::nullopt)
                                 .value_or(InputResult());
-  // In a scan, the webhook sees exactly the stored contents, so gaps are irrelevant.
+  // In a scan, the webhook sees exactly the stored contents, so no unknown input can change them.
   const Gaps gaps = options_.tempo.is_stored ? Gaps() : Gaps(input.setup.gaps);
   drop_findings_on_unknown_values(webhook_view, gaps);
   downgrade_uncertain(webhook_view.result, gaps);
@@ -216,8 +220,9 @@ void InputChecker::report_webhook_refusal(InputResult& input_result) {
   }
 }
 
-// Reports a retention that Tempo 2 ignores. `scan` and the webhook report this for the workload
-// instead. Here it is only a warning, because a file that is not deployed yet deletes nothing.
+// Reports a retention that is set in Tempo 3's format, which Tempo 2 ignores. `scan` and the
+// webhook report this on the workload instead. Here it is only a warning, because a file that is
+// not deployed yet deletes nothing.
 void InputChecker::report_unread_retention(InputResult& input_result) const {
   const CheckInput& input = *input_result.input;
   const auto key = input.holder.keys.find(TextFormat::config);
@@ -237,7 +242,8 @@ void InputChecker::report_unread_retention(InputResult& input_result) const {
   }
 }
 
-// Creates the result if there is none yet, which can happen only for a gateway in a ConfigMap.
+// Adds the findings to `input_result`, and creates that result if there is none yet. It can be
+// missing only if the gateway's configuration is in a ConfigMap.
 void InputChecker::add_gateway_findings(GatewayFindings gateway_findings, const CheckInput& input,
                                         std::optional<InputResult>& input_result) const {
   if (gateway_findings.findings.empty()) return;
@@ -250,8 +256,8 @@ void InputChecker::add_gateway_findings(GatewayFindings gateway_findings, const 
     collector_.add({std::move(finding)}, input_result->result);
 }
 
-// Adds the findings that do not come from policy rules, and so do not depend on their modes:
-// problems with Helm's processing or the image, and refusals by the API server.
+// Adds the findings that are always enforced, because they do not come from a policy rule: problems
+// in how Helm processes the values, problems with the image, and refusals by the API server.
 void InputChecker::add_subject_findings(InputResult& input_result) const {
   const Subject& subject = *input_result.input->subject;
   const auto add = [&](const char* rule, const Diagnostic& diagnostic) {

@@ -59,9 +59,9 @@ BatchResult judge_batch(const Batch& batch, InputChecker& judge, CheckRun& run) 
   return batch_result;
 }
 
-// Reports the comments that an unfinished --fix left in one file. Each goes to the nearest result
-// above it. A file may be read both as objects and as Helm values, and each reading reports only
-// its own comments.
+// Reports the marker comments that --fix left in one file where the user must finish a fix. Each is
+// added to the nearest result that starts above it. A file may be checked twice, as manifests and
+// as Helm values, and each pass reports only the comments of its own kind.
 void report_unfinished_fixes_in_file(const Batch& first, std::span<BatchResult> batch_results,
                                      const policy::FindingCollector& collector) {
   const SourceText& file = *first.source;
@@ -77,8 +77,9 @@ void report_unfinished_fixes_in_file(const Batch& first, std::span<BatchResult> 
   }
 }
 
-// Splits the results by file, and reports each file's unfinished fixes. The batches for operator
-// resources come right after the objects of their file, and count as part of it.
+// Splits the results by file, and reports the marker comments that --fix left in each file. The
+// results for a file's operator resources directly follow those for its other objects, and count as
+// part of that file.
 void report_unfinished_fixes(std::span<BatchResult> batch_results,
                              const policy::FindingCollector& collector) {
   while (!batch_results.empty()) {

@@ -1,6 +1,6 @@
-// The second step of a check, which runs every rule once for any kind of input. decide() implements
-// the rules about a single object, which the webhook runs too. This folder adds the rules that need
-// more context.
+// The second of the three steps of a check (resolve, judge, place). It runs the rules, in the same
+// way for every kind of input. The rules about a single object are in decide(), which the webhook
+// runs too. This folder adds the rules that need several objects or files.
 #pragma once
 
 #include "check/judge/unplaced_results.hpp"

@@ -48,9 +48,10 @@ std::int64_t find_service_port(AddressUse use, const ServiceEndpoint& endpoint) 
   return 0;
 }
 
-// Returns true if `port` does not lead to Tempo's listener for `use`. A Service port that leads to
-// none of Tempo's listeners is accepted, because it may be a proxy's, or config/closed-port reports
-// it. For a chart's Service, not all ports are known, so only common ones are rejected.
+// Returns true if a client that connects to `port` misses Tempo's listener for `use`. A Service
+// port that leads to no Tempo listener at all is accepted here: it may belong to a proxy, and
+// otherwise config/closed-port reports it. If a chart generates the Service, its ports are only
+// partly known, so only well-known ports can count as wrong.
 bool is_wrong_port(std::int64_t port, AddressUse use, const ServiceEndpoint& endpoint) {
   if (const auto target = endpoint.targets.find(port); target != endpoint.targets.end())
     return endpoint.listeners.contains(target->second) &&
@@ -89,8 +90,9 @@ Mismatch check_port(const Link& link, const ServiceEndpoint& endpoint) {
   return problem;
 }
 
-// Reports a client that uses a Service name of Tempo's other chart. It does so only within one
-// known namespace, because the name could otherwise refer to a Tempo in another cluster.
+// Reports a client that uses a Service name from the wrong chart (`tempo` instead of
+// `tempo-distributed`, or the reverse). The client must be in Tempo's namespace, because the name
+// could otherwise refer to a Tempo in another cluster.
 Mismatch check_service_name(const Link& link, const ServiceEndpoint& endpoint) {
   const discovery::AddressReference& client = link.reference;
   if (client.use > AddressUse::otlp_http || endpoint.namespace_name.empty() ||
@@ -199,8 +201,9 @@ Mismatch check_ring(const Link& link, const ServiceEndpoint& other) {
                     "out cluster_label_verification_disabled: true");
 }
 
-// Returns the key by which the findings about one address are deduplicated. That is the code,
-// except for a remote write, which can have both a missing flag and a wrong path.
+// Returns the key by which the findings about one address are deduplicated. That is normally the
+// code. For a remote write it is the message, because one code covers two problems: a disabled
+// receiver and a wrong path.
 std::string deduplication_key(const Diagnostic& diagnostic) {
   return diagnostic.code == code::manifest_remote_write.code ? diagnostic.message
                                                              : std::string(diagnostic.code);

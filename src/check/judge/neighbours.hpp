@@ -1,5 +1,5 @@
-// Checks that installations are compatible with their clients, their Services, Prometheus and other
-// memberlist rings.
+// Checks the network links of Tempo installations: from clients to Tempo, between its components,
+// from Tempo to Prometheus, and between memberlist rings that could merge by accident.
 #pragma once
 
 #include <span>
@@ -13,7 +13,8 @@
 
 namespace tempo_admission::check {
 
-// Returns the problems that apply to every endpoint of the link. They have no position.
+// Returns the link's problems, such as a wrong port. Its address may resolve to several Services,
+// and a problem counts only if it applies to all of them. The diagnostics have no position.
 [[nodiscard]] std::vector<Diagnostic> find_link_mismatches(const discovery::Link& link);
 
 // Returns an empty result at `place`, for findings that do not belong to a checked object.

@@ -98,10 +98,10 @@ policy::Finding* find_missing_annotation_finding(CheckResult& result,
   return nullptr;
 }
 
-// Returns the findings of the `later` phase that should be added to the result. An annotation that
-// both phases report as missing is reported once, as an error if either phase has an error. If the
-// object was denied, no patch was applied, so annotations that an enforced rule would have added
-// are not reported as missing.
+// Combines the findings about missing annotations from the mutate and validate phases, and returns
+// those findings of the `later` phase that must still be added to `result`. An annotation that both
+// phases miss is reported once, as an error if either phase has one. A denied object is not
+// patched, so annotations that an enforced rule would have added do not count as missing.
 std::vector<policy::Finding> merge_missing_annotations(CheckResult& result,
                                                        std::vector<policy::Finding> later) {
   const bool was_denied = !result.allowed();
@@ -157,7 +157,8 @@ void store_contents_with_findings(const kube::Object& object, InputResult& input
     store(suppressed.reported.finding.key);
 }
 
-// Drops the findings about keys whose contents an overlay replaces, and with them the verdict.
+// Drops the findings about ConfigMap keys whose contents an overlay replaces. If there are any, the
+// decision also no longer says whether Tempo loads the files.
 void drop_findings_on_replaced_keys(const std::set<std::string>& replaced,
                                     policy::Decision& decision) {
   const auto is_replaced = [&](const policy::Finding& finding) {
@@ -260,7 +261,8 @@ Result<InputResult> ObjectEvaluator::evaluate_file(const CheckInput& input, std:
   const auto request = reader_.read(creation, creation.object);
   if (!request) return tl::unexpected(request.error());
   policy::Terms terms = options_.tempo;
-  // The caller filters the findings of a tempo.yaml, so they must not be capped here.
+  // The caller drops some findings of a tempo.yaml. Capping their number before that could cut off
+  // the ones that it keeps.
   if (std::get<LooseFile>(subject.asked).format == policy::TextFormat::config &&
       !options_.is_review())
     terms.max_findings = tempo::no_findings_cap;

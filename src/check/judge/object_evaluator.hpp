@@ -29,7 +29,8 @@ class ObjectEvaluator {
   [[nodiscard]] Result<std::optional<InputResult>> evaluate_object(const CheckInput& input,
                                                                    RenderedObjects& stored);
 
-  // Evaluates a placeholder ConfigMap that holds `text` as the input's file, under `setup`.
+  // Wraps `text`, the contents of a plain file, in a placeholder ConfigMap, and evaluates that
+  // ConfigMap for the Tempo that `setup` describes.
   [[nodiscard]] Result<InputResult> evaluate_file(const CheckInput& input, std::string_view text,
                                                   const policy::Setup& setup);
 

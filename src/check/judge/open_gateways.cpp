@@ -169,13 +169,14 @@ GatewayFindings OpenGateways::check_config_map(const Subject& subject) {
   return result;
 }
 
-// Returns every installation that the gateway may forward to, which must have containers or a
-// tempo.yaml. Returns none for a gateway without our rules, because that is open in any case.
+// Returns the installations that the gateway may forward to: all whose containers or tempo.yaml are
+// known. Returns none if `nginx_config` lacks the tempo-tenants chart's rules, because such a
+// gateway fails to isolate tenants however Tempo is configured.
 OpenGateways::Tempos OpenGateways::find_upstream_tempos(const std::string& nginx_config) {
   if (!helm::has_gateway_rules(nginx_config)) return {};
   if (!tempos_) {
     std::vector<ResolvedInstallation> parts = collect_installation_parts(policy_, resolved_);
-    // Include the installations whose containers are known although none of their files is.
+    // Also include the installations for which only the containers are known, and no file.
     for (const discovery::Installation* installation : options_.installations)
       if (!installation->readers.empty()) parts.push_back({*installation});
     tempos_ = join_parts(policy_, options_.tempo, std::move(parts)).tempos;

@@ -1,7 +1,7 @@
-// Finds gateways that accept the declared tokens but do not isolate tenants: they lack our nginx
-// rules, have a directive that bypasses them, or forward to a Tempo without multitenancy. The
-// webhook cannot detect this, because a ConfigMap shows neither which passwords its pods mount nor
-// how Tempo is configured.
+// Finds nginx gateways that accept the declared tokens but do not isolate tenants. Such a gateway
+// lacks the nginx rules of the tempo-tenants chart, has a directive that bypasses them, or forwards
+// to a Tempo without multitenancy. The webhook cannot detect this, because a ConfigMap shows
+// neither which passwords its pods mount nor how Tempo is configured.
 #pragma once
 
 #include <map>
@@ -21,11 +21,12 @@
 
 namespace tempo_admission::check {
 
-// Returns the ConfigMaps that a workload mounts if it also mounts the Secret with the passwords of
-// the declared tokens. Otherwise returns an empty list.
+// If the workload mounts the Secret with the declared tokens' passwords, returns the names of the
+// ConfigMaps that it mounts. Otherwise returns an empty list.
 [[nodiscard]] std::vector<std::string> config_maps_mounted_with_tokens(
     const kube::Object& workload);
-// Returns true if the ConfigMap's contents alone show that it configures a token gateway.
+// Returns true if the ConfigMap's nginx.conf alone shows that it is for a gateway that accepts the
+// declared tokens.
 [[nodiscard]] bool is_token_gateway(const kube::Object& config_map);
 
 struct GatewayFindings {
@@ -39,8 +40,9 @@ class OpenGateways {
   OpenGateways(const policy::Policy& policy, const CheckOptions& options,
                const ResolvedInputs& resolved);
 
-  // Returns no findings unless the subject is a token gateway. For a gateway in Helm values, it
-  // checks only multitenancy, because `subject` already has the findings about its nginx.conf.
+  // Checks `subject` if it configures a gateway that accepts the declared tokens. For a gateway in
+  // Helm values, only Tempo's multitenancy is checked, because `subject` already has the findings
+  // about its nginx.conf.
   [[nodiscard]] GatewayFindings check(const Subject& subject, const InputGroup& group);
 
  private:

@@ -30,8 +30,9 @@ bool has_zero_rate_limit(const TenantLimits& limits, const std::string& tenant) 
   return limits.of(tenant, "ingestion.rate_limit_bytes").value == 0;
 }
 
-// Returns an addition to a hint that shows how to block undeclared tenants, or "" if that does not
-// apply. The suggested entry repeats the retention, because these tenants would otherwise lose it.
+// Returns text to append to a hint, which shows how to block undeclared tenants with a "*" entry of
+// rate 0. Returns "" if that does not apply. The entry repeats the current retention, because a
+// tenant's entry does not inherit it.
 std::string hint_to_block_undeclared(const TenantLimits& limits) {
   const Limit& retention = limits.of("*", "compaction.block_retention");
   if (limits.installation.mounted_limits.empty() || retention.size == 0 ||
@@ -80,8 +81,8 @@ Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limit
   return check::unread_limits_diagnostic(flaw.name);
 }
 
-// Adds one copy of `problem` for all of `teams`, because they share its cause. Teams for which it
-// is suppressed get a separate copy.
+// Adds `problem` once for all of `teams`, with their names in the message, because they share its
+// cause. Teams for which the policy suppresses it are listed in a second diagnostic.
 void report_for_teams(const std::vector<std::string>& teams, Diagnostic problem,
                       const policy::FindingCollector& collector, Diagnostics& diagnostics) {
   std::map<bool, std::vector<std::string>> by_suppression;

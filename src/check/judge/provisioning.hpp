@@ -25,10 +25,10 @@ struct InstallationFinding {
     const policy::Policy& policy, const CheckOptions& options,
     const ResolvedInstallations& installations);
 
-// Returns the diagnostic for limits that Tempo mounts with subPath, and so never reloads.
+// Returns the diagnostic for an overrides file that is mounted with subPath, and so never reloaded.
 [[nodiscard]] Diagnostic sub_path_limits_diagnostic(const std::string& config_map);
 
-// Returns the diagnostic for limits that no Tempo installation in their namespace reads.
+// Returns the diagnostic for an overrides ConfigMap that no Tempo in its namespace reads.
 [[nodiscard]] Diagnostic unread_limits_diagnostic(const std::string& config_map);
 
 }  // namespace tempo_admission::check

@@ -93,8 +93,8 @@ Diagnostic same_monitor_duplicate_diagnostic(const ScrapeTarget& preferred,
       "narrow the selector of " + monitor + ", so that it leaves out " + surplus_service);
 }
 
-// Describes a duplicate scrape by two objects. If one is a monitor and the other uses annotations,
-// the finding is uncertain, because no collector honors both by default.
+// Describes a port that two objects make Prometheus scrape. If one is a monitor and the other uses
+// annotations, the finding is uncertain, because by default a collector honors only one of the two.
 Diagnostic duplicate_scrape_diagnostic(const ScrapeTarget& preferred, const ScrapeTarget& surplus,
                                        std::string hint) {
   const bool depends_on_collector = preferred.is_by_monitor() != surplus.is_by_monitor();
@@ -112,8 +112,8 @@ Diagnostic duplicate_scrape_diagnostic(const ScrapeTarget& preferred, const Scra
   return problem;
 }
 
-// Reports a scrape of the wrong port, or over HTTP if Tempo serves HTTPS. The reverse is accepted,
-// because a service mesh may inject a sidecar that terminates TLS.
+// Reports a scrape that uses the wrong port, or HTTP although Tempo serves HTTPS. An HTTPS scrape
+// of an HTTP port is accepted, because a service mesh may inject a sidecar that terminates TLS.
 std::optional<Diagnostic> check_scrape_target(const ScrapeTarget& target,
                                               const ServedMetrics& served) {
   if (!served.port) return std::nullopt;
@@ -149,8 +149,8 @@ class SelectingObjects {
     index_.add(object.object);
   }
 
-  // Returns the members that may select `object` if it is a Service, or its pods if it is a
-  // workload.
+  // Returns the Services or monitors in this set whose selector may match `object`. For a workload,
+  // the labels of its pods are matched.
   [[nodiscard]] std::vector<const ScrapeObject*> candidates_for(const ScrapeObject& object) const {
     const kube::Object selected = object.is_workload() ? object.pod() : object.object;
     std::vector<const ScrapeObject*> candidates;
@@ -246,8 +246,9 @@ class ScrapeChecker {
     return pods;
   }
 
-  // Sorts the targets so that the one to keep comes first. For equal mechanisms, a Service that
-  // selects fewer workloads is preferred, and then one that is not headless.
+  // Sorts the targets so that, among duplicates, the one worth keeping comes first. They are
+  // ordered by `Mechanism`. Ties go to the Service that selects fewer workloads, and then to one
+  // that is not headless.
   void sort_by_preference(std::vector<ScrapeTarget>& targets) {
     std::ranges::stable_sort(targets, {}, [this](const ScrapeTarget& target) {
       return std::tuple(target.mechanism, workload_counts_[target.service],
@@ -309,7 +310,8 @@ class ScrapeChecker {
   SelectingObjects services_;
   std::map<std::string, Objects> namespaces_;  // the Services and workloads of each namespace
   std::map<const ScrapeObject*, std::size_t> workload_counts_;  // by Service
-  std::multiset<const ScrapeObject*> needed_sources_;           // the source of each target to keep
+  // The objects that configure a scrape that should be kept, once for each group of pods.
+  std::multiset<const ScrapeObject*> needed_sources_;
   std::set<std::pair<const ScrapeObject*, std::string>> reported_hints_;
 };
 

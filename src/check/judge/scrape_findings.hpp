@@ -10,8 +10,9 @@
 
 namespace tempo_admission::check {
 
-// Attaches each finding to the Service through which the target is discovered, or else to the
-// workload. Creates a result for that object if it has none.
+// Reports duplicate and failing scrapes. Each finding is added to the result of the Service through
+// which Prometheus discovers the pods, or else to that of the workload. That result is created if
+// needed.
 void report_scrape_problems(const policy::Policy& policy, const CheckOptions& options,
                             std::span<BatchResult> batch_results);
 

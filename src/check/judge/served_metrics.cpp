@@ -48,8 +48,8 @@ ServedMetrics metrics_served_by_container(const discovery::Installation& tempo,
     number = 0;
     std::from_chars(flag.data(), flag.data() + flag.size(), number);
   }
-  // If config/closed-port advises changing this port, the port counts as unknown, so that no hint
-  // points a scrape at it.
+  // If config/closed-port tells the user to change this port, treat the port as unknown. Otherwise
+  // another hint could tell them to scrape a port that is about to change.
   const bool must_change_port = tempo::fixed_http_port(reader.process).value_or(number) != number;
   if (number > 0 && !must_change_port) served.port = number;
 
@@ -59,8 +59,9 @@ ServedMetrics metrics_served_by_container(const discovery::Installation& tempo,
 
 }  // namespace
 
-// A sidecar need not declare its ports, so in a pod with a sidecar only Tempo's actual and usual
-// ports count. Linkerd's proxy is injected, and so does not appear in the pod template.
+// In a pod with a sidecar, any port could be the sidecar's, because ports need not be declared.
+// Only Tempo's configured port and its defaults then count. Linkerd's proxy is recognized by its
+// port, because it is injected and does not appear in the pod template.
 bool ServedMetrics::is_target_of(const ScrapeTarget& target) const {
   constexpr std::int64_t gossip = 7946;
   constexpr std::int64_t linkerd_proxy = 4191;

@@ -16,13 +16,15 @@ struct ServedMetrics {
   bool has_sidecar = false;
 
   // Returns true if the scrape is meant for Tempo's metrics. Returns false if another container in
-  // the pod may answer it, or if service/scrapes-memberlist already reports it.
+  // the pod may answer it. A scrape of the gossip port through Service annotations is excluded too,
+  // because service/scrapes-memberlist already reports it.
   [[nodiscard]] bool is_target_of(const ScrapeTarget& target) const;
 
   friend bool operator==(const ServedMetrics&, const ServedMetrics&) = default;
 };
 
-// Returns nullopt unless the workload runs Tempo for one of `options.installations`.
+// Returns the port and scheme of the workload's metrics, or nullopt if the workload does not run
+// Tempo for any of `options.installations`.
 [[nodiscard]] std::optional<ServedMetrics> metrics_served_by(const ScrapeObject& workload,
                                                              const CheckOptions& options);
 

@@ -32,9 +32,10 @@ const std::string& address_of(const StoreUser& user) {
   return user.store.address;
 }
 
-// Returns true if two installations with the same store address really share the store. Files in
-// nested directories are assumed to be for one cluster, where equal names are variants of one
-// installation. Other files may be for different clusters, so the address must be global.
+// Returns true if two installations with the same store address really share the store. If one's
+// directory contains the other's, they are assumed to run in one cluster. They then share the store
+// unless they have the same name and namespace, which makes them variants of one installation.
+// Otherwise they may run in different clusters, so the address must not be a cluster-local Service.
 bool really_share_store(const StoreUser& user, const StoreUser& other) {
   const ResolvedInstallation& a = *user.tempo;
   const ResolvedInstallation& b = *other.tempo;

@@ -37,7 +37,8 @@ class StoreUsers {
 
   [[nodiscard]] const std::vector<StoreUser>& all() const { return users_; }
   // Returns the installations whose traces `user` may delete too early, because they certainly use
-  // the same store with different retentions. It returns only one for each set of retentions.
+  // the same store and have other retentions. Of several with equal retentions, only one is
+  // returned.
   [[nodiscard]] std::vector<const StoreUser*> users_endangered_by(const StoreUser& user) const;
 
  private:

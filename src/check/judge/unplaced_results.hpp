@@ -1,5 +1,5 @@
-// The output of the judge step: all findings and verdicts. Their positions refer to the checked
-// contents, and have not been mapped to the user's files yet.
+// The output of judge(), which runs the rules. Its positions still refer to the contents that were
+// checked, such as a ConfigMap key. place() later maps them to the user's files.
 #pragma once
 
 #include <map>
@@ -20,7 +20,7 @@ struct InputResult {
   std::map<std::string, std::string> texts = {};  // the contents of each key with findings
   // The generated tempo.yaml that was checked, or null if no chart or operator generates it.
   const helm::TenantFile* rendered_config = nullptr;
-  // The patch that rules which are not enforced would apply.
+  // The patch that the rules in `audit` or `warn` mode would apply if they were enforced.
   std::vector<kube::PatchOp> would_patch = {};
 };
 

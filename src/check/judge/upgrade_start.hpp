@@ -20,18 +20,21 @@ inline constexpr tempo::Version version_of_latest = tempo::Version::v3_0;
 
 struct UpgradeStart {
   std::optional<tempo::Version> version;  // nullopt if no upgrade is planned
-  // The real version, such as "2.3", if it is unsupported and `version` only approximates it.
+  // If the running Tempo is a release that this program does not support, its version, such as
+  // "2.3". `version` is then only an approximation.
   std::string older_release;
 };
 
-// Returns the version that runs before the upgrade. `version_names` are the image tag and the
-// version label, the more reliable one first. A name that already has the target version is used
-// only if no other name is older. With --tempo-version, they supply only the patch number.
+// Returns the Tempo version that runs before the upgrade. `version_names` are the image tag and the
+// version label, with the more reliable one first. The first name below the upgrade's target is
+// used, or else the first valid one. If the user gave the running version with --tempo-version, the
+// names can only add its patch number.
 [[nodiscard]] UpgradeStart find_upgrade_start(
     const CheckOptions& options, std::initializer_list<std::string_view> version_names);
 
-// Marks the results that already run the target version or a newer one. The upgrade does not affect
-// them, so they keep only unfinished fixes and the findings that stop their current version.
+// Marks the results that already run the upgrade's target version or a newer one. The upgrade does
+// not affect them, so their findings are removed, with two exceptions. Warnings about unfinished
+// fixes always remain. Errors that stop Tempo remain if it runs the target's minor release.
 void mark_already_upgraded(const CheckOptions& options, CheckReport& report);
 
 // Returns the warning for an unpinned image whose files would not work with version_of_latest.

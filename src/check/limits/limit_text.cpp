@@ -85,8 +85,8 @@ FieldValue zero_value(std::string_view path) {
   return {.value = std::vector<std::string>(), .text = {}, .position = {}};
 }
 
-// Returns the zero value of a limit. It is cached, because finding it takes up to four parses, and
-// a table needs it for every tenant.
+// Returns the zero value of the limit's Go type, such as 0, false or an empty list. It is cached,
+// because finding it takes up to four parses, and a table needs it for every tenant.
 const FieldValue& cached_zero_value(std::string_view path) {
   static const auto zeros = [] {
     std::map<std::string_view, FieldValue> zero_by_path;

@@ -7,8 +7,9 @@
 
 namespace tempo_admission::check {
 
-// Converts the setting of the limit at `path`, without filling in its location. The result is
-// unknown if the setting is unknown, or holds only the digest of a mapping or a list of mappings.
+// Converts the setting of the tenant limit at `path` to a `Limit`, without filling in its location.
+// The result is unknown if the setting is unknown. It is also unknown for a mapping or a list of
+// mappings, of which the setting holds only a digest.
 [[nodiscard]] Limit limit_from_setting(std::string_view path, const tempo::Setting& setting);
 
 // Like limit_from_setting(), for a retention, which may be unlimited.

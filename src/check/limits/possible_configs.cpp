@@ -34,8 +34,8 @@ void add_values_of_map(const tempo::Tenant& block, const tempo::Field& map,
     if (const auto* entry = block.field(map.path + '.' + key)) key += ": " + entry->value.text;
 }
 
-// Returns the retention of a tenant with the entry `block`, or without an entry if it is null. An
-// entry that has no position in the file is treated as one that omits the retention.
+// Returns a tenant's retention. `block` is the tenant's entry in the overrides file, or null if it
+// has none. A made-up entry, which has no position in the file, counts as omitting the retention.
 const tempo::Setting& retention_for(const tempo::Tenant* block,
                                     const tempo::Retentions& retentions) {
   static const tempo::TenantBlock without_retention;
@@ -62,7 +62,8 @@ PossibleConfigs::PossibleConfigs(const ResolvedInstallation& installed,
   for (PossibleConfig& possible : configs_) possible.retentions = possible.config.retentions();
 }
 
-// Adds a configuration for each version and tempo.yaml that it can load. Returns those versions.
+// Adds a configuration for each combination of a Tempo version and a tempo.yaml that this version
+// loads. Returns the versions that load at least one.
 std::vector<tempo::Version> PossibleConfigs::read_configs(
     const std::vector<tempo::Version>& versions) {
   std::vector<tempo::Version> loading;
@@ -121,8 +122,8 @@ Limit PossibleConfigs::effective_limit(const PossibleConfig& possible, const tem
   return limit;
 }
 
-// Marks the limit as set by the tenant's entry if it is. That includes an explicit zero, which
-// makes Tempo fall back to another value.
+// If the tenant's entry `block` sets the limit, records that in `limit.from`. An explicit zero
+// counts as set, even though it makes Tempo fall back to another value.
 void PossibleConfigs::attribute_to_tenant(const tempo::Tenant& block, std::string_view path,
                                           Limit& limit) const {
   const tempo::Field* field = block.field(path);

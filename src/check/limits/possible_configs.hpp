@@ -36,9 +36,9 @@ class PossibleConfigs {
   }
   [[nodiscard]] const tempo::OverridesJudgement& overrides() const { return overrides_; }
 
-  // Returns the limit at `path` for a tenant with the entry `block`, or without an entry if `block`
-  // is null. The limit is unknown unless all configurations agree. Returns nullopt if no version
-  // has such a limit.
+  // Returns a tenant's effective limit at `path`. `block` is the tenant's entry in the overrides
+  // file, or null if it has none. The limit is unknown unless all possible configurations agree.
+  // Returns nullopt if none of their Tempo versions has this limit.
   [[nodiscard]] std::optional<Limit> limit(const tempo::Tenant* block, std::string_view path) const;
 
   // Returns true if this field of tempo.yaml is true or above zero in all configurations.

@@ -26,7 +26,8 @@
 namespace tempo_admission::check {
 namespace {
 
-// Determines which limits are unknown because of an installation's gaps. The gaps must outlive it.
+// Determines which tenant limits are uncertain because part of the installation is unknown, such as
+// an unread Helm value. The `gaps` passed to the constructor must outlive this object.
 struct UnknownLimits {
   explicit UnknownLimits(std::span<const Gap> gaps) {
     for (const Gap& gap : gaps) {
@@ -42,8 +43,9 @@ struct UnknownLimits {
     }
   }
 
-  // Returns true if the limit at `path` is unknown in the tenant entry `block`. If `block` is null,
-  // the question is about the value outside of the entries of all `tenants`.
+  // Returns true if the limit at `path` is unknown for the tenant whose overrides entry is `block`.
+  // If `block` is null, it answers for the default value, which is set outside the entries of all
+  // `tenants`.
   [[nodiscard]] bool includes(std::string_view path, const tempo::Tenant* block,
                               std::span<const tempo::Tenant> tenants) const {
     return all_unknown || std::ranges::any_of(values, [&](const policy::UnknownValue& value) {
@@ -55,8 +57,8 @@ struct UnknownLimits {
            });
   }
 
-  // Returns `limit`, or an unknown limit if a newer chart could change it. Such a chart may have
-  // other defaults, but still passes on the values that the user wrote.
+  // Returns `limit`, or an unknown limit if it is a default of a chart release that is too new to
+  // be known. Values that the user wrote stay known, because any chart passes them on.
   [[nodiscard]] Limit hide_if_chart_dependent(Limit limit) const {
     return has_newer_chart && limit.place.file.empty() ? Limit() : std::move(limit);
   }
@@ -64,7 +66,7 @@ struct UnknownLimits {
   std::vector<policy::UnknownValue> values;
   bool has_newer_chart = false;
   bool all_unknown = false;
-  // A deployment tool fills in variables that look like Tempo's own `${NAME}`.
+  // True if a deployment tool fills in variables that look like Tempo's own `${NAME}`.
   bool has_variables = false;
 };
 
@@ -89,8 +91,8 @@ void add_shared_limits(const PossibleConfigs& configs, const UnknownLimits& unkn
     const Limit for_others = is_unknown ? Limit() : unknown.hide_if_chart_dependent(*without_block);
     table.tenants["*"][path] = file.hides_tenants ? Limit() : for_others;
     Limit omitted = configs.limit(&empty_block, path).value();
-    // An entry that omits a limit gets zero with any chart, unless the limit falls back to a
-    // default.
+    // A limit that a tenant's entry omits is usually zero, whatever the chart. Only if Tempo falls
+    // back to a default can an unknown chart release change it.
     if (omitted.from != Limit::From::unset) omitted = unknown.hide_if_chart_dependent(omitted);
     table.omitted[path] = is_unknown ? Limit() : limit_if_omitted(omitted, for_others);
   }
@@ -114,7 +116,7 @@ bool may_disable_compaction(const tempo::Tenant& block) {
   return has_variable_at(path, block) || (field != nullptr && field->value.text == "true");
 }
 
-// Returns the limits in which the tenant's entry may differ from an empty entry.
+// Returns the limits that the tenant's entry `block` sets, or may set through unknown values.
 Limits limits_of_block(const tempo::Tenant& block, const PossibleConfigs& configs,
                        const UnknownLimits& unknown, const Limits& omitted) {
   Limits limits;
@@ -148,8 +150,8 @@ std::set<std::string> explain_unknown_limits(const policy::ChosenVersion& chosen
   return notes;
 }
 
-// Adds the declared tokens to the installation whose file is nearest to the declaration, because a
-// declaration does not specify its installation.
+// Adds the declared tokens to one installation's table. A declaration does not say which
+// installation it is for, so the one whose file is closest in the directory tree is chosen.
 void add_tokens(const ResolvedInstallation& declaration, std::vector<TenantLimits>& tables) {
   auto declared = declared_objects(&declaration);
   const auto closeness = [&file =

@@ -27,7 +27,8 @@ bool is_config_path(std::string_view path) {
          tempo::is_config_section(first_two);
 }
 
-// Returns true if Tempo rejects the file, even if a gap has downgraded the finding to a warning.
+// Returns true if Tempo rejects the file because of this finding, even if the finding was
+// downgraded to a warning because some input is unknown.
 bool is_rejection(const ReportedFinding& reported) {
   return reported.finding.what.tempo_rejects || reported.may_be_rejected;
 }
@@ -44,8 +45,9 @@ bool is_ballast_for_tempo_3(const Diagnostic& diagnostic, const TenantFile& file
          image->version >= tempo::Version::v3_0;
 }
 
-// Returns the key in the user's input that sets the field at `path`. The operator writes defaults
-// in the flat format, so a default without a dedicated key is looked up by its flat name.
+// Returns the key in the user's input that sets the tempo.yaml field at `path`. tempo-operator
+// writes default limits in the legacy flat format. So if its resource has no dedicated field for a
+// default, the lookup is repeated with the limit's flat name.
 helm::ValuesKey find_values_key(std::string_view path, const TenantFile& file) {
   constexpr std::string_view defaults = "overrides.defaults.";
   helm::ValuesKey key = file.key_of(path);
@@ -56,11 +58,11 @@ helm::ValuesKey find_values_key(std::string_view path, const TenantFile& file) {
   return file.key_of(tempo::path_of_default(path.substr(defaults.size()), flat));
 }
 
-// Appends the Helm key for the finding's own path to its hint. It is meant for findings whose hint
-// has no path, and whose position is not at that key.
+// Appends to the hint which Helm key sets the field that the finding is about. Use it if the user
+// has no other way to tell: the hint mentions no field, and the finding does not point at the key.
 void append_values_key_to_hint(ReportedFinding& reported, const TenantFile& file) {
   Diagnostic& diagnostic = reported.finding.what;
-  // The remedy for these is in the pod, not in the field that the finding is about.
+  // These findings are fixed by changing the pod, not the field that they are about.
   if (diagnostic.code == code::config_closed_port.code ||
       diagnostic.code == code::config_unwritable_path.code)
     return;
@@ -141,8 +143,8 @@ void move_to_values_key(ReportedFinding& reported, const TenantFile& file, std::
     diagnostic.hint = std::exchange(advice, {});
 }
 
-// The edits are removed, because the key that they would write to may be inherited by other
-// tenants.
+// The automatic fix for lost defaults is removed, because it would write to a Helm key that other
+// tenants may inherit.
 void reword_for_tenant_limits(ReportedFinding& reported) {
   Diagnostic& diagnostic = reported.finding.what;
   if (diagnostic.code != code::configmap_defaults_lost.code) return;
@@ -152,8 +154,8 @@ void reword_for_tenant_limits(ReportedFinding& reported) {
   reported.edits_in_file.clear();
 }
 
-// The chart turns each entry of `tenantsByName` into an item of `tenants`, and the rules check that
-// item. This maps the finding's path back.
+// The chart turns each entry of the Helm value `tenantsByName` into an item of `tenants`, and the
+// rules check that item. This sets `written_path` to the path that the user wrote.
 void reword_for_declared_tenants(ReportedFinding& reported, const TenantFile& file) {
   Diagnostic& diagnostic = reported.finding.what;
   for (const std::string& start :
@@ -167,8 +169,9 @@ void reword_for_declared_tenants(ReportedFinding& reported, const TenantFile& fi
         "fields, such as rotation";
 }
 
-// The operator's resource has its own names for limits, so messages about the overrides file use
-// those. `extraConfig` uses Tempo's names.
+// A TempoStack or TempoMonolithic has its own field names for tenant limits, so messages about the
+// overrides file are translated to those. Messages about tempo.yaml are not, because `extraConfig`
+// uses Tempo's names.
 void reword_for_operator(ReportedFinding& reported, const TenantFile& file) {
   auto& diagnostic = reported.finding.what;
   diagnostic.edits.clear();

@@ -31,8 +31,8 @@
 namespace tempo_admission::check {
 namespace {
 
-// Replaces `reported` with `located`, but keeps the flags that record its effect before a
-// downgrade, which a `SourceMap` does not copy.
+// Replaces `reported` with `located`, its copy with a location. It keeps `may_stop_tempo` and
+// `may_be_rejected`, which a `SourceMap` does not copy.
 void assign_located(ReportedFinding located, ReportedFinding& reported) {
   located.may_stop_tempo = reported.may_stop_tempo;
   located.may_be_rejected = reported.may_be_rejected;
@@ -117,7 +117,8 @@ bool has_faulty_flag(const TempoContainer& container, const Diagnostic& diagnost
 }
 
 // Moves a finding about a flag or a probe from Tempo's file to the first container that has that
-// flag or probe. The finding's path identifies it. A finding about a probe gets the probe's line.
+// flag or probe. `Diagnostic::path` says which one it is. A finding about a probe points at the
+// probe's own line.
 void move_to_container(const InputGroup& group, ReportedFinding& reported) {
   const Diagnostic& diagnostic = reported.finding.what;
   if (!catalog_row(diagnostic).is_about_container || group.installations.empty()) return;
@@ -165,8 +166,9 @@ void merge_equal_findings(CheckResult& result) {
   result.findings = std::move(merged);
 }
 
-// Returns true if the group's values must be hidden. Except for Helm values, a file counts as
-// secret for all installations if any of them puts it into a Secret.
+// Returns true if the report must hide the group's values because they are stored in a Secret. For
+// Helm values, this is decided for each group. Any other file is secret for all installations as
+// soon as one of them puts it into a Secret.
 bool is_secret(const Batch& batch, const InputGroup& group) {
   return batch.kind == Batch::Kind::values
              ? group.is_secret

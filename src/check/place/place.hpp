@@ -1,5 +1,6 @@
-// The third step of a check. It maps each finding to a line in the user's files, merges duplicates,
-// and prepares the edits for --fix. It never changes a verdict.
+// The last of the three steps of a check (resolve, judge, place). It maps each finding to a line in
+// the user's files, merges duplicates, and prepares the edits for --fix. It never changes whether
+// an object is allowed.
 #pragma once
 
 #include "check/judge/unplaced_results.hpp"

@@ -32,8 +32,9 @@ EditIdentity edit_identity(const CheckResult& result, const ReportedFinding& rep
   return {file_of(result, reported), first.begin, first.end, replacements};
 }
 
-// The edits that one group proposes, and the Tempo versions that it runs. Groups with the same
-// versions differ only in their defaults and in overridden values, which edits do not change.
+// The edits that one group of installations proposes, and the Tempo versions that it runs. An edit
+// is usually right for every group with the same versions. Such groups differ only in their
+// defaults and in overridden values, and edits change neither.
 struct GroupEdits {
   const PlacedGroup& placed;
   std::set<std::string> versions = {};
@@ -55,13 +56,14 @@ GroupEdits collect_group_edits(const PlacedGroup& placed) {
   return group_edits;
 }
 
-// Returns true if the group `other` reads the edited line, may need a different fix, and does not
-// propose the same edit.
+// Returns true if the `proposer` group's edit could be wrong for the installations of `other`. That
+// is the case if they read the edited line, may need a different fix, and do not propose the same
+// edit.
 bool conflicts_with(const GroupEdits& other, const EditIdentity& edit,
                     const ReportedFinding& reported, const GroupEdits& proposer) {
   const bool is_default = reported.finding.what.code == code::configmap_defaults_lost.code;
-  // An edit of a Helm key depends on the chart release, even for equal Tempo versions. It may start
-  // on any line, so the finding's line is compared instead.
+  // The right name of a Helm key depends on the chart release, even for equal Tempo versions. An
+  // edit that moves a key may start on any line, so the finding's line is checked instead.
   const bool is_chart_key = reported.finding.what.code == code::values_ignored_key.code;
   const Position position =
       is_chart_key ? reported.in_file.value_or(Position()) : std::get<1>(edit);

@@ -23,9 +23,9 @@
 namespace tempo_admission::check {
 namespace {
 
-// Formats sorted fields such as "a.b: 1" as nested YAML. If `start` begins with a newline, it uses
-// block style, where `start` begins each line and `step` is the indentation. Otherwise it uses flow
-// style.
+// Formats sorted fields such as "a.b: 1" as nested YAML. If `start` begins with a newline, the
+// result is in block style: `start` separates the lines, and each level is indented by `step` more
+// spaces. Otherwise the result is in flow style, such as "a: {b: 1}".
 std::string format_nested_fields(std::span<const std::string_view> fields, const std::string& start,
                                  std::size_t step) {
   const bool is_flow = !start.starts_with('\n');
@@ -70,13 +70,15 @@ void SourceMap::build_default_edits(const yaml::TextOrigin& origin, ReportedFind
     const std::string& start = empty.front().replacement;
     reported.edits_in_file.emplace_back(
         add(format_nested_fields(fields, start, start.size() - key.column)).front());
-    // With merged values files, each round of fixes edits only the file that the finding is in.
+    // Point the finding at this edit. If several values files are merged, each round of --fix edits
+    // only the file that the finding points at.
     reported.in_file = key;
   }
 }
 
-// Builds the edits that convert flat tenants to the scoped format. A chart reformats the tenants,
-// so each edit is computed at the tenant's position in the Helm values.
+// Builds the edits that convert tenants from Tempo's legacy flat format to the scoped one. A chart
+// reformats the tenants when it renders them, so each edit is recomputed from the tenant's text in
+// the Helm values.
 void SourceMap::build_tenant_conversion_edits(const yaml::TextOrigin& origin,
                                               const LineIndex& rendered,
                                               ReportedFinding& reported) {

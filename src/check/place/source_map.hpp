@@ -16,8 +16,8 @@
 
 namespace tempo_admission::check {
 
-// The mapping for one object. The constructor's arguments, and the contents passed to locate(),
-// must outlive it.
+// Maps the findings of one object to the user's file. The constructor's arguments, and the contents
+// passed to locate(), must outlive the map.
 class SourceMap {
  public:
   using Origins = std::map<std::string, yaml::TextOrigin>;  // by key
@@ -31,7 +31,8 @@ class SourceMap {
   [[nodiscard]] ReportedFinding from_file_position(policy::Finding finding);
 
  private:
-  // Turns the fields that configmap/defaults-lost wants to add into edits in the file's YAML style.
+  // Builds the edits for configmap/defaults-lost, which copy Tempo's default limits into a tenant's
+  // entry. They follow the YAML style of the user's file.
   void build_default_edits(const yaml::TextOrigin& origin, ReportedFinding& reported);
   void build_tenant_conversion_edits(const yaml::TextOrigin& origin, const LineIndex& rendered,
                                      ReportedFinding& reported);

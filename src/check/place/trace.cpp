@@ -28,7 +28,7 @@ namespace {
 
 constexpr std::string_view template_action = "{{";  // starts an action in a Go template
 
-// "KEY: VALUE", in block or flow style.
+// One "KEY: VALUE" pair of a YAML file, in block or flow style.
 struct KeyValue {
   std::string_view key;
   std::string_view value;
@@ -84,9 +84,9 @@ int count_shared_parents(const KeyValue* first, const KeyValue* other) {
   return count;
 }
 
-// Scores how likely it is that the pair `rendered` comes from `candidate`, where 0 means that it
-// does not. For an error about a value, an equal value under another key is a weak match, because a
-// chart may rename keys, and its own defaults are not wrong.
+// Scores how likely it is that the pair `rendered` was generated from `candidate`. 0 means no
+// match. For an error in a value, the same value under another key is a weak match. A chart may
+// rename keys, and a wrong value must come from the user, because the chart's defaults are valid.
 int match_score(const KeyValue& rendered, const KeyValue& candidate,
                 const ReportedFinding& reported) {
   const bool is_at_value = reported.in_file->column > rendered.position.column;
@@ -101,8 +101,8 @@ int match_score(const KeyValue& rendered, const KeyValue& candidate,
   return 2 * (count_shared_parents(&rendered, &candidate) + int{is_strong_match});
 }
 
-// Returns true for a result that belongs to the whole output and not to one object in it, such as
-// the result for links between installations.
+// Returns true if the result is about the rendered output as a whole, and not about one object in
+// it. An example is the result for a wrong address of Tempo.
 bool is_whole_output(const CheckResult& result) {
   return result.kind == "File";
 }
