@@ -25,9 +25,9 @@ namespace {
 
 constexpr std::string_view chart_label = "helm.sh/chart";
 
-// Most releases of the charts hash the whole rendered ConfigMap. A ChartLayout describes that text.
-// The two layouts below follow templates/configmap-tempo.yaml of the charts tempo and
-// tempo-distributed.
+// Describes the exact YAML text that a chart renders for Tempo's ConfigMap. Most releases of the
+// charts hash that whole text. The two layouts below follow templates/configmap-tempo.yaml of the
+// charts tempo and tempo-distributed.
 struct ChartLayout {
   std::string_view first_key;  // The key that precedes tempo.yaml in `data`.
   std::string_view prefix;     // The text before "apiVersion".
@@ -61,9 +61,10 @@ std::string format_label_line(std::string_view key, std::string_view value) {
   return "    " + std::string(key) + ": " + quote + std::string(value) + quote + '\n';
 }
 
-// Returns the label lines as the chart may have rendered them. A non-standard label was hashed if
-// it came from the user's values, but not if a tool added it later. So there is one variant with
-// the extra labels and one without. Flux and Argo CD always add their labels later.
+// Returns the YAML of the labels as the chart may have rendered it: once with only the chart's
+// standard labels, and once with the extra labels too. Both are needed, because an extra label is
+// in the checksum only if it came from the user's values, and not from a tool that added it later.
+// The labels of Flux and Argo CD are always added later, so they are left out.
 std::vector<std::string> render_label_variants(const kube::StringMap& labels) {
   std::string chart_lines;
   for (const std::string_view key : standard_chart_labels)
@@ -113,10 +114,11 @@ void add_rendered_variants(const kube::Object& config_map, const ChartLayout& la
       candidates.push_back(render_header(config_map, layout, labels) + data + ending);
 }
 
-// Returns the ConfigMap's `data` as Helm's toYaml writes it. Later releases of tempo-distributed
-// hash this text (pull request 796 of grafana-community/helm-charts). Helm quotes a file that has a
-// tab or trailing space. That form is not rebuilt, so the checksum of such a file is not
-// recognized.
+// Returns the ConfigMap's `data` as Helm's toYaml writes it. Releases of tempo-distributed since
+// pull request 796 of grafana-community/helm-charts hash this text.
+//
+// Helm writes a file that has a tab or a trailing space as a quoted string. This function does not
+// imitate that, so the checksum of such a file is not recognized.
 std::string render_data_like_helm(const kube::Object& config_map) {
   std::map<std::string_view, std::string_view> files;
   for (const auto& [key, value] : config_map.data().entries()) files[key] = value.string_or_empty();

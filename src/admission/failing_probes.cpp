@@ -25,8 +25,8 @@ bool is_failing_probe(const MountedFinding& finding) {
 }
 
 // Returns whether the write replaces pods that are all ready. If a pod is already down, the update
-// may be part of the repair. A dry run does not count, because its new ConfigMap has not been
-// stored.
+// may be part of the repair. Returns false for a dry run, because it is checked against the old
+// ConfigMap: a dry run does not store the new one.
 bool replaces_healthy_pods(const kube::AdmissionRequest& request) {
   return !request.dry_run && starts_pods(request) && replicas_of(request.object) > 0 &&
          has_ready_pods(request.old_object) && !has_unavailable_pods(request.old_object);
@@ -40,8 +40,8 @@ void refuse_failing_probes(Rollout& rollout, MountedFiles& files, const MountedV
   if (finding == new_verdict.nonfatal_findings.end() || !new_verdict.fatal_findings.empty() ||
       !replaces_healthy_pods(rollout.request))
     return;
-  // If pods with the same probe became ready with this same file, then something that the webhook
-  // cannot see answers the probe, so the update is not refused.
+  // Allow the update if the current pods became ready with the same file and a probe that should
+  // fail too. Something that the webhook cannot see must then be answering the probe.
   const bool breaks_stored_workload =
       std::ranges::any_of(old_verdict.nonfatal_findings, is_failing_probe);
   const auto config_map = files.read_config_map(finding->config_map);

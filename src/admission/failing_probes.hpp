@@ -6,9 +6,10 @@
 
 namespace tempo_admission::admission {
 
-// Looks for a failing probe among the warnings in `new_verdict`. If the update would replace
-// healthy pods with pods that are certain to fail that probe, moves the finding into `rollout` as
-// an error. Otherwise the finding remains a warning.
+// Refuses an update that would replace healthy pods with pods that are certain to fail a probe.
+// `new_verdict`, the result of checking the new workload, has the failing probe as a warning. This
+// function removes that warning, and adds an error to `rollout` instead. For any other update, the
+// warning stays.
 void refuse_failing_probes(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
                            MountedVerdict& new_verdict);
 

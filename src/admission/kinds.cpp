@@ -32,8 +32,9 @@ Kind kind_of(const kube::AdmissionRequest& request) {
   return request.kind.group == policy::operator_group ? Kind::operator_resource : Kind::other;
 }
 
-// Starts the review of a workload or operator resource. Returns nullopt if no rule selects the
-// object, or if the write only lets a deletion finish, for example by removing a finalizer.
+// Returns a `Rollout`, which collects the findings about a workload or operator resource. Returns
+// nullopt if there is nothing to check: no rule selects the object, or the write only lets a
+// deletion finish, for example by removing a finalizer.
 std::optional<Rollout> start_rollout(const policy::Policy& policy,
                                      const policy::Question& question) {
   // A policy can give each namespace its own mode.
@@ -43,7 +44,8 @@ std::optional<Rollout> start_rollout(const policy::Policy& policy,
   return Rollout{.policy = namespace_policy, .question = question, .rule = *rule};
 }
 
-// Calls `judge` to collect the findings, and turns them into the webhook's decision.
+// Returns the webhook's decision about a workload or operator resource. `judge` runs the checks for
+// that kind of object.
 policy::Decision decide_rollout(const policy::Policy& policy, const policy::Question& question,
                                 void (&judge)(Rollout&)) {
   auto rollout = start_rollout(policy, question);
@@ -81,8 +83,8 @@ policy::Decision decide_by_kind(const policy::Policy& policy, const policy::Ques
 std::vector<std::string> config_maps_wanted_for(const policy::Policy& policy,
                                                 const policy::Question& question) {
   std::vector<std::string> names = list_needed_config_maps(policy, question);
-  // A write that loses traces passes only if someone confirms the loss as intended. The owners of a
-  // namespace may do so in a special ConfigMap, which must then be fetched too.
+  // Also fetch the ConfigMap in which the owners of a namespace can confirm that a loss of traces
+  // is intended. Without a confirmation, a write that loses traces does not pass.
   const kube::AdmissionRequest& request = question.request;
   const bool may_lose_traces = !names.empty() || (request.operation == kube::Operation::update &&
                                                   !request.is_core("Service"));

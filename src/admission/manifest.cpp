@@ -73,8 +73,8 @@ class FieldCopier {
   }
 
  private:
-  // Keeps a long string for charge_for_parsing(). The strings are grouped as in a ConfigMap, so
-  // that charge_for_parsing() knows which of them to decode.
+  // Keeps a long string, so that charge_for_parsing() can later measure the cost of parsing it as
+  // YAML. That function decodes base64 only under the key "binaryData", as in a ConfigMap.
   void remember_long_string(std::string_view text, StringEncoding encoding) {
     const char* const group = encoding == StringEncoding::base64 ? "binaryData" : "data";
     long_strings_[group].push_back(text);

@@ -76,14 +76,15 @@ bool is_about_size_limit(const Diagnostic& problem) {
          problem.code == code::configmap_unpacks_too_large.code;
 }
 
-// Returns the mode in which a finding about a mounted file applies to the workload. A lenient mode
-// such as `audit` applies only to violations of the policy. Tempo's own errors keep `enforce`.
+// Returns how strictly a finding about a mounted file applies to the workload. A violation of the
+// policy keeps its rule's mode, such as `audit`. A mistake in Tempo's configuration always gets
+// `enforce`.
 policy::Mode mode_for_workload(const policy::Finding& finding) {
   return finding.what.from_policy ? finding.mode : policy::Mode::enforce;
 }
 
-// Converts a finding for the verdict, and leaves out its message. The message may quote the file,
-// and the sender of the review may have no right to read that file.
+// Returns the finding with a fixed description in place of its message. The message may quote the
+// file, and the sender of the request may have no right to read that file.
 MountedFinding to_mounted_finding(const policy::Finding& finding, const std::string& config_map,
                                   std::string_view file_role) {
   const Diagnostic& problem = finding.what;
@@ -103,29 +104,31 @@ MountedViolation to_mounted_violation(const policy::Finding& finding,
   // A warning is marked as `advice`, so that it can never refuse the workload.
   policy::EvidenceSet evidence = finding.evidence;
   evidence.add(evidence_if(problem.severity == Severity::warning, policy::Evidence::advice));
-  // The identity matches the same violation in the old and the new workload. It uses the limit's
-  // wording (`demand`) instead of the setting's path, which a Tempo upgrade may change.
+  // `identity` recognizes the same violation in the old and the new workload. A Tempo upgrade may
+  // change the setting's path, so `identity` uses the wording of the policy's limit, `demand`.
   return {.finding = to_mounted_finding(finding, config_map, file_role),
           .limit = limit,
           .identity = limit.demand + '\0' + problem.tenant_name + '\0' + problem.offending_value,
           .evidence = evidence};
 }
 
-// Puts a finding about one file into the right group of the verdict.
+// Files a finding in the verdict as a fatal error, a violation of a policy limit, or a non-fatal
+// problem.
 void add_to_verdict(const policy::Finding& finding, const std::string& config_map,
                     std::string_view file_role, MountedVerdict& verdict) {
-  // The finding's message is dropped, so it is only useful if the catalog describes its code.
+  // Skip codes that the catalog of findings does not describe. The catalog's description is needed
+  // to replace the finding's message, which may quote the file.
   const bool is_in_catalog = find_finding(finding.what.code) != nullptr;
   if (!is_in_catalog) return;
-  // A wrong version label is left to the ConfigMap's own review.
+  // A wrong version label is already reported when the ConfigMap itself is written.
   if (finding.what.code == code::manifest_version_differs.code) return;
-  // The container's command is checked separately, so that its warning does not depend on the right
-  // to read ConfigMaps.
+  // A container command that starts with a flag is reported by check_container_command(), which
+  // works even without the right to read ConfigMaps.
   if (finding.what.code == code::manifest_flag_as_command.code) return;
 
   const bool stops_tempo = check::keeps_tempo_from_starting(finding.what);
   if (!stops_tempo && is_about_size_limit(finding.what)) {
-    // The file exceeds only the webhook's own bounds, so its ConfigMap counts as unread.
+    // The file is too large only for the webhook, not for Tempo, so treat its ConfigMap as unread.
     if (verdict.unread_config_maps.emplace(config_map, too_costly_reason).second)
       verdict.oversized_config_maps.insert(config_map);
   } else if (finding.broken_limit) {
@@ -153,8 +156,9 @@ std::string parse_secret_name(const std::string& reference) {
   return reference.substr(secret_prefix.size(), reference.rfind('/') - secret_prefix.size());
 }
 
-// Records the cause of each gap, which is an input that Tempo needs but the check could not see.
-// `read_failures` has the reason for every unreadable ConfigMap, whether or not Tempo needs it.
+// Records why some of Tempo's inputs could not be checked: a ConfigMap is unreadable, the file is
+// in a Secret, or the ConfigMap lacks the file. Each such input is a `Gap`. `read_failures` has the
+// reason for every unreadable ConfigMap, whether or not Tempo needs it.
 void record_gap_causes(const Installation& installation,
                        const std::map<std::string, std::string>& read_failures,
                        MountedVerdict& verdict) {
@@ -207,7 +211,7 @@ std::vector<policy::Setup> build_setups_without_files(const Rollout& rollout,
 }
 
 // Applies the policy as if tempo.yaml were empty, so that only Tempo's flags and built-in defaults
-// count. The rules only accept requests, so this builds a request that creates a ConfigMap.
+// count. decide() takes an admission request, so this makes up the creation of a ConfigMap.
 policy::Decision decide_with_empty_config(const Rollout& rollout, const policy::Setup& setup) {
   kube::JsonReader reader;
   const kube::Object empty_config_map(reader.read({R"({"data": {"tempo.yaml": "{}"}})"}).value());
@@ -215,7 +219,7 @@ policy::Decision decide_with_empty_config(const Rollout& rollout, const policy::
       kube::config_map_request(rollout.request.namespace_name, /*stored=*/{}, empty_config_map);
   // The `Holder` specifies which key of the ConfigMap has Tempo's configuration.
   const policy::Holder holder{.keys = {{policy::TextFormat::config, "tempo.yaml"}}};
-  // With `is_stored`, the rules that cover only updates apply to this creation too.
+  // `is_stored` treats the ConfigMap as existing, so that rules for updates apply to it too.
   const policy::Terms terms{.asker = policy::Asker::rollout, .is_stored = true};
   return decide(rollout.policy, {.request = request,
                                  .now = rollout.question.now,

@@ -1,8 +1,8 @@
 // Checks a workload together with the ConfigMaps that it mounts, to learn for example that a new
 // image of Tempo would not start with the stored tempo.yaml.
 //
-// Any pod can send the webhook a review, even without the right to read those ConfigMaps. So an
-// answer must not quote them, and the findings here leave out their keys and values.
+// Any pod can send the webhook an AdmissionReview, even without the right to read those ConfigMaps.
+// So the response must not quote them, and the findings here leave out their keys and values.
 #pragma once
 
 #include <compare>
@@ -39,10 +39,10 @@ struct MountedFinding {
   std::string_view code;   // A static string such as "scan/missing-file".
   // A fixed sentence that replaces the finding's message, because the message might quote the file.
   std::string_view description = {};
-  // Distinguishes the cases that share one code, so that the right hint can be chosen.
+  // One code can cover several cases. This identifies the case, so that the hint fits it.
   Detail detail = Detail::none;
-  // A violation of the user's policy has the mode of the violated rule, such as `warn`. Any other
-  // problem has the mode `enforce`.
+  // How strictly the finding is acted on. A violation of the user's policy has the mode of the
+  // violated rule, such as `warn`. Any other problem has the mode `enforce`.
   policy::Mode mode = policy::Mode::enforce;
 
   // Returns, for example, "ConfigMap 'tempo-config' (tempo.yaml, line 12)".
@@ -91,8 +91,8 @@ struct MountedVerdict {
   std::map<std::string_view, MountedFileLocation> files = {};
   // The name of the ConfigMap that holds tempo.yaml, or "" if no tempo.yaml was read.
   std::string tempo_config_map_name = {};
-  // The version, flags and files with which the pod runs Tempo. They are used to check for lost
-  // traces, and the files must never be quoted.
+  // Each `Setup` has the version, flags and files with which the pod runs Tempo. They are used to
+  // check for lost traces. Messages must never quote these files.
   std::vector<policy::Setup> setups = {};
 
   [[nodiscard]] bool has_read_tempo_yaml() const { return !tempo_config_map_name.empty(); }
@@ -102,8 +102,9 @@ struct MountedVerdict {
   }
 };
 
-// Checks the old and the new workload of one review against the fetched ConfigMaps. Both checks
-// share the decoded ConfigMaps and the parsed files. The class borrows `rollout`, the review.
+// Checks a workload, before and after a write, against the ConfigMaps that were fetched for it.
+// Both checks share the decoded ConfigMaps and the parsed files. `rollout` is the admission review
+// in progress, and must outlive this object.
 class MountedFiles {
  public:
   explicit MountedFiles(const Rollout& rollout);

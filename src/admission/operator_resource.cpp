@@ -54,9 +54,9 @@ std::optional<std::string> build_resource_manifest(const Rollout& rollout,
                         {resource_field, "status.tempoVersion", "status.operatorVersion"}, effort);
 }
 
-// Returns a copy of the policy with a smaller budget, for use by `check`. `check` starts a fresh
-// budget for each resource, and for each Tempo version that the operator may run. Giving each a
-// twelfth keeps the whole review within about twice the usual cost.
+// Returns a copy of the policy with a twelfth of its work budget. `check` starts a fresh budget for
+// each resource, and for each Tempo version that the operator may run. The smaller budget keeps the
+// whole admission review within about twice the usual cost.
 policy::Policy make_check_policy(const Rollout& rollout) {
   constexpr std::size_t budget_shares = 12;
   return policy::with_step_budget(rollout.policy,
@@ -106,8 +106,9 @@ bool has_certain_loss(check::CheckReport& report) {
   return has_loss;
 }
 
-// Lowers errors to warnings for tenants that the update only improves, for example by throttling
-// them. The errors were found in the new resource alone, without a comparison with the stored one.
+// Lets the update pass if it only improves a tenant that has an error, for example by throttling
+// that tenant. Such errors become warnings. They were reported as errors because the new resource
+// was first checked alone, without the stored one.
 void tolerate_improved_tenants(const check::PlacesByError& improvements, Rollout& rollout) {
   for (policy::Finding& finding : rollout.decision.findings) {
     if (!denies_if_enforced(finding) ||
@@ -122,13 +123,14 @@ void tolerate_improved_tenants(const check::PlacesByError& improvements, Rollout
 // Compares the stored resource with the new one, and returns the findings about the change.
 check::CheckReport compare_resources(Rollout& rollout, const policy::Policy& check_policy,
                                      check::CheckRun before, check::CheckRun after) {
-  // The comparison has a separate budget. A third of the usual size suffices for a full resource.
+  // The comparison gets its own work budget. A third of the usual budget is enough even for a
+  // resource of the maximum size.
   Effort effort(policy::budget_of(rollout.policy).steps / 3);
   check::CheckOptions options = rollout.check_options();
   options.effort_for_losses = &effort;
-  // The comparison is designed for whole repositories, which may hold many installations in many
-  // files. So the parts must be joined into installations, and each old one paired with its new
-  // one.
+  // compare() is designed for whole repositories, where many installations of Tempo are spread over
+  // many files. It needs the pieces of each installation joined, and each old installation paired
+  // with its new one.
   const check::State old_state{join_parts(check_policy, options.tempo, std::move(before.parts))};
   const check::State new_state{join_parts(check_policy, options.tempo, std::move(after.parts))};
   // An error in the new resource may conceal a loss. In the mode `enforce`, the error itself
@@ -147,7 +149,7 @@ check::CheckReport compare_resources(Rollout& rollout, const policy::Policy& che
   return {};
 }
 
-// Returns a key for each finding, by which the same problem is recognized after an update.
+// Returns a key for each finding. The same problem has the same key before and after an update.
 std::set<std::string> collect_finding_identities(const check::CheckReport& report) {
   std::set<std::string> identities;
   for (const check::CheckResult& result : report.results)
@@ -163,8 +165,8 @@ void tolerate_old_error(const policy::FindingCollector& collector, policy::Findi
   collector.weigh(finding);
 }
 
-// Moves the report's findings into the review's decision. `old_identities` has the keys of the
-// stored resource's findings.
+// Moves the report's findings into the webhook's decision. `old_identities` identifies the findings
+// that the stored resource already has, which may then become warnings.
 void move_findings_to_rollout(check::CheckReport report,
                               const std::set<std::string>& old_identities, Rollout& rollout) {
   const policy::FindingCollector collector = rollout.collector();

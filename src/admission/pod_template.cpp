@@ -71,10 +71,11 @@ bool have_same_tempo_settings(const Container& a, const Container& b) {
 // Finds the containers that may run Tempo in a workload's manifest. This reuses the code with which
 // the command `check` examines a repository, so the manifest is passed in as a file.
 discovery::FileFacts examine_workload_manifest(std::string_view manifest) {
-  // The mounted ConfigMaps are passed in as files too, named after the ConfigMaps. Those names are
-  // lower case, so they cannot clash with this one.
+  // This name is capitalized so that it cannot clash with the other input files. Those are the
+  // mounted ConfigMaps, whose names are always lower case.
   constexpr std::string_view file_name = "Workload";
-  // Discovery needs less evidence that a file is Tempo's if the user has specified the file.
+  // Treat the manifest as if the user had named it on the command line. Weaker signs of Tempo are
+  // then enough to recognize it.
   constexpr auto as_if_named_by_user = discovery::Chosen::by_name;
   return discovery::examine_file(
       {.file = file_name, .path = {}, .text = manifest, .chosen = as_if_named_by_user});

@@ -19,7 +19,7 @@
 
 namespace tempo_admission::admission {
 
-// Findings about the pods are attributed to this field of the workload.
+// Findings about the pods point at this field of the workload.
 inline constexpr std::string_view pod_template_field = policy::pod_template_key;
 
 [[nodiscard]] inline kube::JsonValue pod_template_of(const kube::Object& workload) {
@@ -44,15 +44,15 @@ inline constexpr std::string_view pod_template_field = policy::pod_template_key;
   return container.reader;
 }
 
-// Returns whether the container's image or name shows that it runs Tempo. For any other container,
-// only the mounted files could show that.
+// Returns whether the container's image or name shows that it runs Tempo. If this is false, the
+// container may still run Tempo, but only its mounted files could show that.
 [[nodiscard]] inline bool certainly_runs_tempo(const discovery::Container& container) {
   return container.is_clearly_tempo;
 }
 
 // Describes how one Deployment, StatefulSet or DaemonSet runs Tempo.
 struct Workload {
-  // These facts were extracted from the workload's manifest.
+  // The containers, flags and mounts that were found in the workload's manifest.
   discovery::FileFacts facts = {};
 
   // Returns the containers that may run Tempo.

@@ -1,5 +1,5 @@
-// The parsing is done as a trial, which stops when its budget runs out. The parsed values are
-// discarded, because only their cost matters.
+// Measures the cost of parsing a manifest by parsing it once as a trial, which stops when its work
+// budget runs out. The parsed values are discarded.
 #include "admission/reading_cost.hpp"
 
 #include <string_view>

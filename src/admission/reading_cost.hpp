@@ -12,8 +12,8 @@
 
 namespace tempo_admission::admission {
 
-// A string of at least this size counts as long. Only a long string has room for enough aliases to
-// be costly.
+// Strings of at least this size are parsed as YAML to measure their cost. A shorter string cannot
+// hold enough YAML aliases to be costly.
 inline constexpr std::size_t long_string_bytes = 48;
 
 // Parses the manifest and its long strings as a trial, with aliases expanded, and charges the work

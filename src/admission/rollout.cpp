@@ -26,9 +26,9 @@
 namespace tempo_admission::admission {
 namespace {
 
-// Returns whether the policy treats a possible loss of traces as an error. It can do so in two
-// ways: by raising change/not-known, the code of every possible loss, to an error; or by
-// `strictUpdates`, under which a change that cannot be verified counts like a certain loss.
+// Returns whether the policy treats a possible loss of traces as an error. Either setting does so:
+// - the severity `error` for change/not-known, which is the code of every possible loss;
+// - `strictUpdates`, which treats a change that cannot be verified like a certain loss.
 bool treats_possible_loss_as_error(const policy::FindingCollector& collector,
                                    const policy::Finding& loss) {
   return collector.is_error(code::change_not_known) ||

@@ -43,14 +43,15 @@ struct Rollout {
     return std::ranges::any_of(decision.findings, policy::denies);
   }
   // Returns the collector that decides whether a finding refuses the write, warns or is suppressed.
-  // The decision depends on the policy, the rule's mode and the finding's evidence, which is a set
-  // of facts such as "the stored object has this error too".
+  // It uses the policy, the rule's mode, and the finding's evidence: facts such as "the stored
+  // object has this error too".
   [[nodiscard]] policy::FindingCollector collector() const {
     return policy::FindingCollector(policy.model(), question.now, request.namespace_name,
                                     question.write())
         .for_rollout(rule.mode);
   }
-  // Returns whether a finding with this evidence is too weak to refuse the write.
+  // Returns whether a finding with this evidence, such as "a file could not be read", only warns
+  // instead of refusing the write.
   [[nodiscard]] bool only_warns(policy::EvidenceSet evidence) const {
     return collector().enforcement_of(evidence) == policy::Enforcement::warn;
   }
@@ -61,9 +62,8 @@ struct Rollout {
   // Returns the finding, labelled with this field and with the name of `rule`.
   [[nodiscard]] policy::Finding attribute_finding(std::string_view field,
                                                   policy::Finding finding) const;
-  // Attributes the finding to `field`, and adds it to the decision through the collector. If the
-  // policy has an entry that confirms a loss of traces as intended, `handling` points to that
-  // entry, and the finding is suppressed.
+  // Adds a finding about `field` to the decision. For a loss of traces that the policy confirms as
+  // intended, `handling` points to that confirmation, and the finding is suppressed.
   void add(std::string_view field, policy::Finding finding, const policy::Handling& handling = {});
   // Wraps the diagnostic in a finding, and adds it with the mode of `rule`.
   void add(std::string_view field, Diagnostic problem, policy::EvidenceSet evidence = {});

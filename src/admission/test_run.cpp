@@ -121,7 +121,7 @@ class TestRun {
   Result<TestOutcome> run() {
     json request = build_test_request(test_);
     const std::string kind = request.at("kind").at("kind");
-    // The rules could check any Secret, but the API server sends Secrets only if a rule opts in.
+    // Like a real API server, send Secrets to the webhook only if a rule sets `secrets: true`.
     if (kind == "Secret" && !policy::checks_secrets(policy_))
       return TestOutcome{.not_selected_reason =
                              "a Secret is sent only to a rule with secrets: true"};
@@ -177,8 +177,8 @@ class TestRun {
       const Admission admission = send_review(request, phase);
       if (!admission.error.empty()) return failure(admission.error);
       for (const policy::RuleHit& hit : admission.decision.rules)
-        // With `is_unlabelled`, the rule does not select the object. It only checked the object
-        // because the files look like Tempo's.
+        // Skip a rule that does not select the object. With `is_unlabelled`, the rule only checked
+        // the object because its files look like Tempo's.
         if (!hit.is_unlabelled) outcome.rules.insert(policy_.rules().at(hit.rule).name);
       outcome.not_selected_reason =
           outcome.rules.empty() ? policy::explain_why_not_selected(policy_, admission.request) : "";

@@ -6,8 +6,9 @@
 
 namespace tempo_admission::admission {
 
-// Reports each unguarded file that replaces a file that a rule selects, and each mounted Secret
-// that no rule checks. The messages quote only the workload and the policy.
+// Reports a workload that switches from a file that a rule of the policy selects to a file that no
+// rule selects. Also reports each mounted Secret that no rule checks. The messages quote only the
+// workload and the policy, never the files.
 void check_unguarded_files(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
                            const MountedVerdict& new_verdict);
 

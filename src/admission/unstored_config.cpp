@@ -1,5 +1,6 @@
-// Throughout, `rollout` is the review of the workload, and `config_map` is the ConfigMap with
-// tempo.yaml as the cluster has it now.
+// Detects pods whose checksum annotation is for a tempo.yaml that was never stored. Throughout,
+// `rollout` is the review of the workload, and `config_map` is the ConfigMap with tempo.yaml as the
+// cluster has it now.
 #include "admission/unstored_config.hpp"
 
 #include <algorithm>
@@ -23,7 +24,8 @@
 namespace tempo_admission::admission {
 namespace {
 
-// With this annotation on the workload or its pods, a user turns the check off for one checksum.
+// A user sets this annotation on the workload or its pods to accept one checksum of tempo.yaml,
+// even if that checksum does not match the stored file.
 constexpr std::string_view allow_checksum_annotation = "tempo-admission.io/allow-checksum";
 
 // Returns the value of `allow_checksum_annotation` that allows this checksum. The prefix keeps YAML
@@ -54,7 +56,7 @@ std::vector<kube::FieldManager> pod_annotation_writers(const kube::Object& workl
                                    {"spec", "template", "metadata", "annotations", annotation});
 }
 
-// Returns the entry of the same client in `writers`, or null.
+// Returns the entry in `writers` that belongs to the same field manager as `client`, or null.
 const kube::FieldManager* find_same_client(const std::vector<kube::FieldManager>& writers,
                                            const kube::FieldManager& client) {
   for (const kube::FieldManager& writer : writers)
@@ -62,8 +64,9 @@ const kube::FieldManager* find_same_client(const std::vector<kube::FieldManager>
   return nullptr;
 }
 
-// Returns whether a client such as Helm usually writes both objects, but has skipped the ConfigMap
-// this time. `kubectl rollout undo` does not count, because it never writes the ConfigMap.
+// Returns whether a client such as Helm, which writes both the ConfigMap and the workload, has now
+// changed the pods' checksum without writing the ConfigMap. `kubectl rollout undo` does not count,
+// because it never writes the ConfigMap.
 bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_view annotation,
                             const kube::Object& config_map) {
   const auto new_checksum_writers = pod_annotation_writers(request.object, annotation);
@@ -72,7 +75,8 @@ bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_v
     if (find_same_client(new_checksum_writers, file_writer) == nullptr) continue;
     const auto* const old_checksum_writer = find_same_client(old_checksum_writers, file_writer);
     if (old_checksum_writer == nullptr) continue;
-    // Times are whole seconds, so the two writes of the previous upgrade may have equal times.
+    // `<=` is needed, because times are whole seconds. The previous upgrade may have written the
+    // file and the checksum in the same second.
     const bool file_predates_old_checksum = file_writer.time <= old_checksum_writer->time;
     if (file_predates_old_checksum) return true;
   }
@@ -104,8 +108,8 @@ void check_update_for_unstored_config(Rollout& rollout, const kube::Object& conf
               evidence);
 }
 
-// A new workload has no old checksum that could prove that the file was not stored. So this adds no
-// finding, and only replaces the hint of the first error.
+// This only replaces the hint of the first error, and adds no finding. A finding needs proof that
+// the file was not stored, and a new workload has no old checksum to give that proof.
 void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = read_checksum_change(request);
@@ -118,9 +122,8 @@ void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::O
   if (matches_stored_file) return;
   error->what.hint = "the update of ConfigMap " + in_quotes(config_map.name()) +
                      " was probably refused; an earlier warning or the Event Refused says why";
-  // An error may come with snippets that the user can paste to let the write pass: one for the
-  // policy, and one for the namespace's owners. Both are removed, because letting this write pass
-  // would start the pods on the wrong file.
+  // Remove the snippets that the user could paste, into the policy or the namespace's ConfigMap of
+  // confirmations, to let the write pass. The write would start the pods on the wrong file.
   error->confirmation = error->owners_entry = {};
   error->evidence.add(policy::Evidence::awaits_config_map);
 }

@@ -1,7 +1,8 @@
-// Helm writes a new tempo.yaml to its ConfigMap, and then puts the file's checksum on the
-// workload's pods to restart them. If the ConfigMap is refused, the new file stays "unstored", and
-// the pods would restart on the old file. A second attempt would not restart them again, because
-// they already carry the new checksum. These functions catch such a workload.
+// Catches a workload that restarts its pods for a new tempo.yaml that was never stored.
+//
+// Helm writes a new tempo.yaml to its ConfigMap, and then puts the file's checksum on the pods to
+// restart them. If the ConfigMap is refused, the pods would restart on the old file. A second
+// attempt would not restart them again, because they already carry the new checksum.
 #pragma once
 
 #include "admission/rollout.hpp"
@@ -15,9 +16,8 @@ namespace tempo_admission::admission {
 // policy decides whether that finding refuses the update or only warns.
 void check_update_for_unstored_config(Rollout& rollout, const kube::Object& config_map);
 
-// If other checks have refused the creation of a workload, the real cause may be that its
-// tempo.yaml was not stored. If the pods' checksum does not match `config_map`, this function
-// mentions that cause in the hint of the first error.
+// Points the user to the likely cause if a new workload is refused: its tempo.yaml was not stored.
+// If the checksum on the pods does not match `config_map`, the hint of the first error says so.
 void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::Object& config_map);
 
 }  // namespace tempo_admission::admission

@@ -79,8 +79,8 @@ bool checks_restarts(const Rollout& rollout) {
          rollout.question.fetched.may_read_config_maps;
 }
 
-// Returns whether the write needs a check. The API server filters writes by the same test, in the
-// webhook's match condition `changes-pods`.
+// Returns whether the write changes the pods in a way that needs a check. The webhook's match
+// condition `changes-pods` makes the API server apply the same test.
 bool needs_check(const Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
   return checks_restarts(rollout) ? starts_pods(request) || deletes_volume_claims(request)
@@ -111,7 +111,7 @@ std::string read_version_label(const kube::Object& workload) {
   return label && tempo::parse_version(*label) ? std::string(*label) : "";
 }
 
-// The two different Tempo releases that a workload's image and its version label specify.
+// Holds the Tempo release of a workload's image, and the different release in its version label.
 struct VersionMismatch {
   std::string image_release;
   std::string label_release;
@@ -170,7 +170,7 @@ Diagnostics find_unknown_flags(const Workload& workload) {
     if (!release || release->fit != tempo::ParsedVersion::Fit::known) continue;
     tempo::ConfigSettings settings;
     settings.version = release->version;
-    // `later` records whether the image may be a newer patch release than this program knows.
+    // Pass on whether the image may be a newer patch release than this program knows.
     settings.later = release->later;
     settings.containers = {spec.process};
     tempo::FileResult result = tempo::judge_flags(settings);
@@ -184,15 +184,16 @@ Diagnostics find_unknown_flags(const Workload& workload) {
 }
 
 // Returns a hint with a command that shows the cause of a finding. The webhook cannot show the
-// cause itself, because the sender may have no right to read the mounted files. For a new Tempo
-// release, the command is `scan`, which tries the stored workload with that release. Any other
-// change exists only in the new manifest, so the user must pass that manifest to `check`.
+// cause itself, because the sender may have no right to read the mounted files.
+//
+// For a new Tempo release, the command is `scan --tempo-version`, which needs only the stored
+// objects. For any other change it is `check`, to which the user passes the new manifest.
 std::string format_diagnosis_hint(const Rollout& rollout, const Workload& before,
                                   const Workload& after) {
   if (changes_tempo_release(before, after)) return "run: " + format_scan_command(rollout, after);
   ShellCommand kubectl_get{"kubectl", "-n", rollout.request.namespace_name, "get", "configmap"};
-  // The API server accepts any string as a volume's ConfigMap name, and kubectl could mistake such
-  // a string for a flag.
+  // Skip invalid names, which kubectl could mistake for flags. The API server accepts any string as
+  // the name of a volume's ConfigMap.
   for (const std::string& name : after.config_map_names())
     if (kube::is_dns_subdomain(name)) kubectl_get.add({name});
   return "run: " + kubectl_get.add({"-o", "yaml"}).text() +
@@ -211,15 +212,17 @@ bool protects_no_pod(const Rollout& rollout, const Change& change,
   const bool lacks_config_map = !old_verdict.absent_config_maps.empty();
   if (lacks_config_map && !has_ready_pods(old_workload)) return true;
 
-  // Running pods keep the files with which they started, so they may be healthy although the stored
-  // files are broken. But if pods are failing or the user rolls back, the write may be the repair.
+  // If the old workload cannot start with the stored files, the write may be the repair. Assume so
+  // only if pods are failing or the user rolls back. Otherwise the running pods may be healthy,
+  // because they keep the files with which they started.
   const bool has_fatal_finding = !old_verdict.fatal_findings.empty();
   const bool would_not_start_again = has_fatal_finding || lacks_config_map;
   return would_not_start_again &&
          (has_unavailable_pods(old_workload) || downgrades_tempo(change.before, *change.after));
 }
 
-// Returns the evidence for a finding that the new pods would not start.
+// Returns the facts that decide whether "the new pods would not start" refuses the write or only
+// warns.
 policy::EvidenceSet start_failure_evidence(const Rollout& rollout, const Change& change,
                                            const MountedVerdict& old_verdict,
                                            const MountedVerdict& new_verdict) {
@@ -230,8 +233,8 @@ policy::EvidenceSet start_failure_evidence(const Rollout& rollout, const Change&
   return evidence;
 }
 
-// Picks at most `max_reasons` findings to show from `reasons`, which is sorted by ConfigMap. Every
-// ConfigMap gets its first reason before any gets a second.
+// Picks at most `max_reasons` findings to show as the reasons why Tempo would not start. Every
+// ConfigMap gets one finding before any gets a second. `reasons` is sorted by ConfigMap.
 std::vector<MountedFinding> pick_reasons_to_show(const std::set<MountedFinding>& reasons) {
   std::vector<MountedFinding> shown_reasons;
   std::vector<MountedFinding> further_reasons;
@@ -245,8 +248,9 @@ std::vector<MountedFinding> pick_reasons_to_show(const std::set<MountedFinding>&
   return shown_reasons;
 }
 
-// Returns whether an absent ConfigMap is an error. The user may simply apply the ConfigMap next, so
-// the creation of a workload only gets a warning. For an update, the evidence decides.
+// Returns whether mounting a ConfigMap that does not exist is an error. An update is treated like
+// any other failure to start. A new workload only gets a warning, because the user may simply apply
+// the ConfigMap next.
 bool is_absent_config_map_an_error(const Rollout& rollout, const Change& change,
                                    const MountedVerdict& old_verdict,
                                    const MountedVerdict& new_verdict) {
@@ -339,8 +343,8 @@ bool check_with_mounted_files(Rollout& rollout, const Change& change) {
   MountedVerdict new_verdict = files.judge(after);
   const auto tempo_config_map = files.read_config_map(new_verdict.tempo_config_map_name);
 
-  // The pods may expect a new tempo.yaml that is not stored yet. An update must then wait for its
-  // ConfigMap. Helm's checksum on the pods reveals this case.
+  // Check first whether the pods expect a new tempo.yaml that is not stored yet, as Helm's checksum
+  // on the pods reveals. Such an update must wait for its ConfigMap.
   if (tempo_config_map) check_update_for_unstored_config(rollout, *tempo_config_map);
   if (rollout.is_refused()) return false;
 
@@ -355,14 +359,15 @@ bool check_with_mounted_files(Rollout& rollout, const Change& change) {
     rollout.report_possible_loss(pod_template_field);
   check_losses(rollout, old_verdict, new_verdict, after, files.comparison_budget_and_cache());
 
-  // The policy can limit settings such as the retention. A flag that breaks a limit is reported at
-  // once. A violation in a file is not caused by the workload, so it only gets a warning.
+  // Check the policy's limits on settings such as the retention. check_workload_limits() itself
+  // reports violations by a flag or the image. Violations in a file become warnings below, because
+  // the workload did not cause them.
   std::set<MountedFinding> limits_broken_by_files =
       check_workload_limits(rollout, old_verdict, new_verdict);
   new_verdict.nonfatal_findings.merge(limits_broken_by_files);
 
-  // A creation may have been refused only because its new ConfigMap is not stored yet. That cannot
-  // be the cause of an unknown flag.
+  // If a new workload was refused, the cause may be that its new ConfigMap is not stored yet. Do
+  // not suggest that if the workload has an unknown flag, which no ConfigMap can cause.
   if (tempo_config_map && find_unknown_flags(after).empty())
     hint_at_unstored_config_if_creation_refused(rollout, *tempo_config_map);
   report_new_warnings(rollout, files, after, old_verdict, new_verdict);
@@ -444,22 +449,23 @@ void check_change(Rollout& rollout, const Change& change) {
   const bool loads_all_files = check_with_mounted_files(rollout, change);
   auto& findings = rollout.decision.findings;
 
-  // If the workload must wait for its ConfigMap, all other findings are about the outdated file.
+  // If the workload is refused because its new tempo.yaml is not stored yet, keep only that
+  // finding. All others are about the outdated file.
   if (const auto refusal = std::ranges::find_if(findings, is_refusal_awaiting_config_map);
       refusal != findings.end()) {
     findings = {*refusal};
     return;
   }
   if (is_strict_dry_run(rollout) && !findings.empty()) {
-    // Flux applies all objects as a dry run before it stores any. Even a valid upgrade is then
-    // checked against the old ConfigMaps, and can raise many false alarms. So only the most
-    // important finding is kept.
+    // Keep only the most important finding, because many may be false alarms. Flux applies all
+    // objects as a dry run before it stores any, so even a valid upgrade is checked against the old
+    // ConfigMaps.
     findings = {std::ranges::max(findings, {}, importance_of)};
   } else if (!loads_all_files) {
     // A wrong version label matters only if the image's Tempo might not load the files.
     check_version_label(rollout, change.before, after);
   }
-  // Unknown flags do not depend on any file, so a dry run gets all of them too.
+  // Report all unknown flags, even in a dry run, because they do not depend on any file.
   for (Diagnostic& problem : find_unknown_flags(after))
     rollout.add(pod_template_field, std::move(problem));
   check_container_command(rollout, after);
@@ -469,7 +475,7 @@ void check_change(Rollout& rollout, const Change& change) {
 
 std::vector<std::string> list_workload_config_maps(const Rollout& rollout) {
   if (!needs_check(rollout)) return {};
-  // This shortcut avoids parsing the old workload, which mounts the same ConfigMaps.
+  // The old workload mounts the same ConfigMaps as the new one, so it need not be parsed.
   if (checks_restarts(rollout) && keeps_arguments_and_mounts(rollout.request))
     return read_workload(rollout, rollout.request.object).value_or(Workload()).config_map_names();
   const auto change = read_workload_change(rollout);

@@ -1,5 +1,6 @@
-// Throughout, `old_verdict` and `new_verdict` are the results of checking the stored and the new
-// workload with their mounted files.
+// Finds out whether a flag, the image or a mounted file makes a workload break a limit of the
+// policy. Throughout, `old_verdict` and `new_verdict` are the results of checking the stored and
+// the new workload with their mounted files.
 #include "admission/workload_limits.hpp"
 
 #include <algorithm>
@@ -55,8 +56,8 @@ Diagnostic describe_flag_violation(const MountedViolation& violation, const Flag
   return problem;
 }
 
-// Returns whether the violation is a default for all tenants that exceeds a limit, and is an error
-// rather than a warning.
+// Returns whether Tempo's default for all tenants exceeds a limit of the policy, and that violation
+// is an error rather than a warning.
 bool is_error_about_defaults(const MountedViolation& violation) {
   return violation.finding.code == code::configmap_defaults_above_limit.code &&
          !violation.evidence.has(policy::Evidence::advice);
@@ -89,19 +90,18 @@ bool is_already_reported(const policy::Finding& finding, const policy::Decision&
   });
 }
 
-// Reports a violation. It can refuse the update of a workload, but is only a warning for a
-// creation. An upgrade to Tempo 3 creates workloads, and refusing them would leave the upgrade half
-// applied.
+// Reports a violation of a policy limit. It can refuse the update of a workload, but only warns
+// about a new workload. The reason is that an upgrade to Tempo 3 creates workloads, and refusing
+// them would leave the upgrade half applied.
 void report_violation(Rollout& rollout, const MountedViolation& violation, Diagnostic problem) {
   policy::Finding finding{
       .mode = violation.finding.mode, .what = std::move(problem), .evidence = violation.evidence};
   finding.evidence.add(rollout.request.old_object.present() ? policy::Evidence::workload
                                                             : policy::Evidence::advice);
-  // weigh() sets the final mode and severity from the evidence. It is called early here, because
-  // is_already_reported() compares both.
+  // Compute the finding's final mode and severity now, because is_already_reported() compares both.
   rollout.collector().weigh(finding);
-  // One flag may break a limit for many tenants. Repeating the finding would reveal their number to
-  // a sender who may have no right to read the files.
+  // Report each message once. One flag may break a limit for many tenants, and repeated findings
+  // would reveal the number of tenants to a sender who may have no right to read the files.
   if (!is_already_reported(finding, rollout.decision))
     rollout.add(pod_template_field, std::move(finding));
 }

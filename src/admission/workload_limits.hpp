@@ -9,8 +9,8 @@
 
 namespace tempo_admission::admission {
 
-// Finds the limits that the write newly violates. The two verdicts are the results of checking the
-// old and the new workload with their mounted files.
+// Finds the policy's limits that the write newly violates. The two verdicts are the results of
+// checking the old and the new workload with their mounted files.
 //
 // A violation that the workload's flags or image cause is added to `rollout`. A violation that a
 // mounted file causes is only returned, so that the caller can report it as a warning.

@@ -32,9 +32,9 @@
 namespace tempo_admission::admission {
 namespace {
 
-// Returns the pod's ConfigMap names, flags and variables as one string. A user can confirm an
-// intended loss with a digest of this string. The flag -target is left out, so that one
-// confirmation covers all components of a Helm release.
+// Returns the pod's ConfigMap names, flags and variables as one string. Its digest identifies the
+// change when a user confirms that a loss of traces is intended. The flag -target is left out, so
+// that one confirmation covers all components of a Helm release.
 std::string serialize_pod_settings(const Workload& workload) {
   std::string text = joined(workload.config_map_names());
   for (const discovery::Container& container : workload.containers()) {
@@ -52,8 +52,8 @@ std::string serialize_pod_settings(const Workload& workload) {
 void warn_about_old_compactor(Rollout& rollout, const MountedVerdict& old_verdict,
                               const MountedVerdict& new_verdict, policy::SharedWork work) {
   const bool ran_tempo_before = old_verdict.runs_tempo();
-  // The compactor may be a different workload, so its `Setup` is constructed here. The old verdict
-  // has the right combination: the old version of Tempo with the file that is stored now.
+  // Build a `Setup` for the compactor, which may be a different workload from this one. It runs the
+  // old version of Tempo with the file that is stored now, just as `old_verdict` assumes.
   policy::Setup compactor_setup = (ran_tempo_before ? old_verdict : new_verdict).setups.front();
   if (!ran_tempo_before) {
     // A created workload has no old version. If it runs Tempo 3, assume an upgrade from 2.10.
@@ -81,8 +81,8 @@ void check_losses(Rollout& rollout, const MountedVerdict& old_verdict,
                   policy::SharedWork work) {
   const std::vector<policy::Setup>& before = old_verdict.setups;
   const std::vector<policy::Setup>& after = new_verdict.setups;
-  // Old and new setups are paired by index. Any extra new setup is compared with the last old
-  // setup. The loop ends at a refusal, because a refused workload never starts.
+  // Compare each new Tempo container with the old one at the same index, or else with the last old
+  // one. Stop once the write is refused, because a refused workload never starts.
   for (std::size_t i = 0; i < after.size() && !rollout.is_refused(); ++i) {
     const policy::WorkloadChange change{
         .before = before.empty() ? nullptr : &before[std::min(i, before.size() - 1)],

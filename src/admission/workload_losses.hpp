@@ -16,9 +16,9 @@ namespace tempo_admission::admission {
 //     write. They hold what is compared: Tempo's version, flags, volumes and mounted files.
 //   - `work` has the CPU budget for the comparison, and a cache of parsed files.
 //
-// A refusal can cost traces too. Helm may have stored a new tempo.yaml already, while the old
-// version of Tempo keeps running. So a refused write also gets a warning if the old version would
-// ignore the retention in the new file.
+// If the write is refused, this also warns when the old version of Tempo would ignore the retention
+// in the stored tempo.yaml. Helm may already have stored the file for the new version, and the
+// refusal leaves the old version running with it.
 void check_losses(Rollout& rollout, const MountedVerdict& old_verdict,
                   const MountedVerdict& new_verdict, const Workload& workload,
                   policy::SharedWork work);

@@ -51,9 +51,9 @@
 namespace tempo_admission::admission {
 namespace {
 
-// Returns whether this workload reports the warnings that all components of its release would
-// otherwise repeat. That is the workload that receives spans, usually the distributor, because
-// every release has one.
+// Returns whether this workload reports the warnings that are common to all components of its Helm
+// release, so that each appears once. The workload that receives spans, usually the distributor,
+// has this job, because every release has one.
 bool represents_release(const Workload& workload) {
   return std::ranges::any_of(workload.containers(), [](const discovery::Container& container) {
     return is_one_of(container.reader.process.value_of("target"),
@@ -104,10 +104,9 @@ bool is_newly_created(const kube::Object& config_map, const policy::Question& qu
          kube::last_write_time_of(config_map, {"data"}) <= created;
 }
 
-// Replays the review of the ConfigMap's creation, and returns the codes that it reports. `fetched`
-// has the other ConfigMaps that the replay may read. Findings that apply only to some Tempo
-// versions are omitted, because they are left to the review of the workload, whose image shows the
-// version.
+// Returns the codes that the webhook reports for the creation of this ConfigMap. `fetched` has the
+// other ConfigMaps that the check may read. Findings that apply only to some Tempo versions are
+// omitted. The workload's review reports those, because its image shows the version.
 std::set<std::string, std::less<>> replay_config_map_review(const Rollout& rollout,
                                                             const kube::Object& config_map,
                                                             const policy::Fetched& fetched) {
@@ -121,7 +120,8 @@ std::set<std::string, std::less<>> replay_config_map_review(const Rollout& rollo
   return codes;
 }
 
-// Decides which findings this workload reports, so that a release gives each warning once.
+// Decides which findings this workload reports, so that the user sees each warning only once for a
+// whole Helm release.
 class ReleaseWarningFilter {
  public:
   ReleaseWarningFilter(const Rollout& rollout, MountedFiles& files, const Workload& workload,
@@ -174,40 +174,43 @@ class ReleaseWarningFilter {
            config_map && config_map_predates_pods(*config_map, stored_workload);
   }
 
-  // Returns whether the finding may come from this write. The previous tempo.yaml is gone by now,
-  // so both verdicts use the current file. A new mistake in that file therefore looks old.
+  // Returns whether this write may have introduced the finding. Comparing the old and the new
+  // verdict is not always enough. Both were computed with the tempo.yaml that is stored now, so a
+  // new mistake in that file appears in both.
   [[nodiscard]] bool may_be_new(const MountedFinding& finding) const {
-    // The new file may have caused an outage, which is worth the risk of repeating a warning.
+    // Always report a finding that may cause an outage when the pods restart for a new file, even
+    // at the risk of repeating the warning.
     if (restarts_for_new_config() && find_finding(finding.code)->may_disrupt) return true;
 
-    // The running pods may have started with an earlier tempo.yaml, whose directories were
-    // writable. So any update can cause the outage, even if both verdicts have the finding.
+    // Any update restarts the pods, which then fail to create the directory. The running pods may
+    // be healthy only because they started with an earlier tempo.yaml.
     if (finding.detail == Detail::cannot_make_directory)
       return !is_disproved_by_ready_pods(finding);
 
-    // The old Tempo may reject the current file, as in an upgrade from Tempo 2 to 3. The old
-    // verdict is then incomplete, and a comparison would repeat old warnings.
+    // If the old Tempo rejects the current file, as in an upgrade from Tempo 2 to 3, the old
+    // verdict lacks findings. Old mistakes would look new, so most findings are not reported.
     const bool is_old_verdict_incomplete = !old_verdict_.fatal_findings.empty();
     if (is_old_verdict_incomplete) {
-      // An upgrade can raise the built-in defaults, so a broken limit still gets its warning.
+      // The exception is a default that breaks a policy limit, because an upgrade can raise Tempo's
+      // built-in defaults.
       const bool looks_like_upgrade = restarts_for_new_config();
       return looks_like_upgrade && is_default_above_limit(finding);
     }
 
-    // The running pods may still listen on the port of an earlier tempo.yaml. So a probe can work
-    // today and fail in the new pods, even if both verdicts have the finding.
+    // Report a failing probe even if the old verdict has it too. The probe may still work today,
+    // because the running pods may listen on the port of an earlier tempo.yaml.
     if (is_probe_that_must_fail(finding.detail)) return true;
     return occurs_more_often_now(finding);
   }
 
-  // Returns whether the finding is specific to this workload, so that the review of the distributor
-  // may not report it.
+  // Returns whether the finding is specific to this workload. Such a finding cannot be left to the
+  // review of the distributor, which reports the findings that all components share.
   [[nodiscard]] bool is_caused_by_own_pod(const MountedFinding& finding) {
     // If a chart's standard probes fail, the distributor's fail too, and its review reports them.
     if (is_probe_that_must_fail(finding.detail))
       return !std::ranges::all_of(workload_.containers(), has_standard_probes);
     if (find_finding(finding.code)->is_about_pod) return true;
-    // Only the components that read from Kafka show a mistake in its partitions.
+    // A mistake in the Kafka partitions is found only for the components that read from Kafka.
     if (finding.code == code::config_kafka_partitions.code) return true;
     return is_new_workload() ? is_caused_by_added_component(finding)
                              : is_caused_by_pod_edit(finding);
@@ -226,7 +229,8 @@ class ReleaseWarningFilter {
         !std::ranges::equal(old_verdict_.setups, new_verdict_.setups, have_same_arguments);
     if (changes_arguments) return occurs_more_often_now(finding);
 
-    // In a Helm release, any other edit, such as a new image, usually reaches the distributor too.
+    // Leave other edits of a Helm release, such as a new image, to the distributor's review. The
+    // distributor usually gets the same edit.
     const auto has_release = [](const discovery::Container& container) {
       return !container.release.empty();
     };
@@ -247,12 +251,13 @@ class ReleaseWarningFilter {
     return codes->second.contains(finding.code);
   }
 
-  // A limit may apply only to installations with a certain ConfigMap, such as "team-overrides". The
-  // review of tempo.yaml fetches that ConfigMap, so this replay gets the fetched ConfigMaps too.
+  // Returns whether the review of tempo.yaml has already reported that a default breaks a policy
+  // limit. The limit may apply only if a certain ConfigMap exists, such as "team-overrides". The
+  // real review fetches that ConfigMap, so this replay gets the fetched ConfigMaps too.
   [[nodiscard]] bool was_default_above_limit_reported(const MountedFinding& finding) {
     policy::Fetched seen_by_review = rollout_.question.fetched;
-    // A new workload's ConfigMaps may have been created in any order. To miss no warning, assume
-    // that tempo.yaml came first.
+    // For a new workload, assume that tempo.yaml was created before the other ConfigMaps. The real
+    // order is unknown, and this assumption misses no warning.
     if (is_new_workload())
       for (auto& [name, config_map] : seen_by_review.config_maps)
         config_map = {.failure = "it does not exist", .is_absent = true};

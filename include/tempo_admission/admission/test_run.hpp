@@ -22,7 +22,7 @@ struct TestOutcome {
     std::string code;
     std::string path;  // The path of the field that has the problem.
     std::string message;
-    bool denies = false;  // The finding refuses the write.
+    bool denies = false;  // True if this finding makes the webhook refuse the write.
 
     friend bool operator==(const Finding&, const Finding&) = default;
   };
