@@ -56,18 +56,20 @@ std::vector<LossCause> find_causes_of_change(const Change& change, const ParsedS
                                              const ParsedSetup& after,
                                              const RetentionAndStorage& old_state,
                                              const RetentionAndStorage& new_state) {
-  // A file that becomes unreadable is reported as an error, and running pods keep their old
-  // settings. If a file was unreadable already, the comparison continues, so that losses in the
-  // other file are still found.
+  // Report no loss if the change makes a file unreadable: that is an error of its own, and running
+  // pods keep their old settings. If a file was unreadable already, compare anyway, to find losses
+  // in the other file.
   if (after.is_less_readable_than(before)) return {};
   std::vector<LossCause> causes = find_loss_causes(old_state, new_state, change.namespace_name);
   mark_new_tenant_causes(change, old_state, causes);
   return causes;
 }
 
-// Makes the causes uncertain if Tempo would refuse the new files, for example because of one
-// invalid value. Such files cannot lose traces yet. But if the policy refuses losses, the causes
-// stay certain, because the later fix will be compared with the invalid file and show no loss.
+// Turns certain losses into possible ones if Tempo would reject the new files, for example for one
+// invalid value. Such files cannot lose traces yet.
+//
+// If the policy refuses losses, they stay certain, because this is the last chance to refuse. The
+// later fix will be compared with the invalid file, and will show no loss.
 void downgrade_if_files_are_refused(const Change& change, const Model& model,
                                     const ParsedSetup& after, std::vector<LossCause>& causes) {
   // The preview of a Tempo upgrade assumes that the user will repair the files for the new version.
@@ -82,18 +84,21 @@ bool has_unreported_file_errors(const Change& change, const ParsedSetup& before,
   return change.hides_errors && after.is_broken() && !before.is_broken();
 }
 
-// Returns an uncertain cause whose hint advises checking the tenants' retentions by hand. The kind
-// `unseen_overrides` selects that hint, so it is used even if the broken file is tempo.yaml.
+// Returns a possible loss for a change that breaks one of Tempo's files. Its hint advises checking
+// the tenants' retentions by hand. The kind `unseen_overrides` selects that hint, so it is used
+// even if the broken file is tempo.yaml.
 LossCause make_broken_files_cause() {
   static const Setting unknown_setting{.missing = std::string(unloadable_file_reason)};
   return cause_for_unknown_setting(LossCause::Kind::unseen_overrides, unknown_setting);
 }
 
-// A pull request should show every finding that the user must confirm to get the change past the
-// webhook. Suppose that `bucket: traces` becomes `bucket: ${BUCKET}`, and the pods set BUCKET to
-// "traces". The setups show no loss. But the webhook reviews the ConfigMap without its pods, and
-// reports a possible loss. This class finds such causes by comparing the files again, with the
-// containers' environment removed.
+// Finds the possible losses that the webhook will report because it cannot see the pods'
+// environment variables. A pull request should show them, since the user must confirm them to get
+// the change past the webhook.
+//
+// For example, `bucket: traces` becomes `bucket: ${BUCKET}`, and the pods set BUCKET to "traces".
+// Nothing is lost, but the webhook sees only the ConfigMap. This class imitates the webhook by
+// comparing the files again, with the containers' environment removed.
 class ComparisonWithoutEnv {
  public:
   ComparisonWithoutEnv(const Change& change, const ParsedSetup& before, const ParsedSetup& after)
@@ -102,8 +107,8 @@ class ComparisonWithoutEnv {
         old_state_(before.state_with_containers_of(old_setup_)),
         new_state_(after.state_with_containers_of(new_setup_)) {}
 
-  // Adds the causes that involve a variable, in place of any uncertain cause about the same
-  // setting. The added causes point into this object.
+  // Adds the possible losses that involve a variable to `causes`. Each replaces any uncertain cause
+  // about the same setting. The added causes point into this object.
   void add_to(std::vector<LossCause>& causes) const {
     std::vector<LossCause> variable_causes = find_loss_causes(old_state_, new_state_);
     std::erase_if(variable_causes, [](const LossCause& cause) {
@@ -132,8 +137,8 @@ class ComparisonWithoutEnv {
   RetentionAndStorage new_state_;
 };
 
-// Returns whether some container has an environment variable with a literal value. Otherwise the
-// setups know no more values than the webhook, and ComparisonWithoutEnv is not needed.
+// Returns whether some container has an environment variable with a literal value. Only then can
+// this comparison know more than the webhook, which does not see the containers' variables.
 bool has_literal_env_values(const Change& change) {
   const auto has_literal_values = [](const TempoContainer& container) {
     return !container.literal_variables.empty();
@@ -155,11 +160,13 @@ void redact_loss(Loss& loss) {
   tempo::redact(loss.finding.confirmation);
 }
 
-// An uncertain retention may still have a likely length, such as a chart's default of 48h. Returns
-// whether both retentions of the cause have such a length, and the new one is not shorter.
+// Returns whether an uncertain change of a retention probably does not shorten it. An uncertain
+// retention may still have a likely length, such as a chart's default of 48h. Both the old and the
+// new retention must have such a length.
 bool likely_keeps_retention(const LossCause& cause) {
   if (cause.kind != LossCause::Kind::retention) return false;
-  // The length is in `number`, which is 0 if there is none. A ${VARIABLE} is in `text`.
+  // `number` is the likely length, or 0 without one. `text` is set if the retention is a
+  // ${VARIABLE}.
   const auto has_likely_length = [](const Setting& retention) {
     return retention.text.empty() && retention.number > 0;
   };
@@ -235,9 +242,8 @@ Multitenancy multitenancy_of(const Policy& policy, const Setup& setup) {
   return {.is_on = setting.is_on(), .missing = setting.missing};
 }
 
-// The command `check --fix` drops its own edits if they may lose traces. Returns whether comparing
-// the settings shows such a loss, even a confirmed one. Unreadable files have no settings to
-// compare, so they never stop an edit.
+// A loss counts even if the user has confirmed it. If a file is unreadable, there are no settings
+// to compare, so this returns false and `check --fix` keeps its edit.
 bool may_lose_traces(const Policy& policy, const Change& change) {
   const ParsedSetup before(policy.model(), change.before, ParsedSetup::Stage::running);
   const ParsedSetup after(policy.model(), change.after, ParsedSetup::Stage::planned);
@@ -246,7 +252,7 @@ bool may_lose_traces(const Policy& policy, const Change& change) {
   const RetentionAndStorage new_state = after.retention_and_storage();
   const auto is_possible_loss = [&](const LossCause& cause) {
     if (cause.is_certain()) return true;
-    // An uncertain loss is ignored if Tempo refuses the old files, because it never ran with them.
+    // Ignore an uncertain loss if Tempo rejects the old files, because it never ran with them.
     if (before.is_refused()) return false;
     return !likely_keeps_retention(cause);
   };

@@ -11,7 +11,8 @@
 namespace tempo_admission::policy {
 
 bool stands_for_whole_file(const Diagnostic& problem) {
-  // tempo.yaml can get this code too. It is then about the defaults, and has no tenant name.
+  // This code is about the whole overrides file only if it has a tenant's name. Without one, it is
+  // about the defaults in tempo.yaml.
   if (problem.code == code::config_message_size.code) return !problem.tenant_name.empty();
   return is_one_of(problem.code,
                    {code::overrides_legacy_deprecated.code, code::configmap_single_tenant.code});

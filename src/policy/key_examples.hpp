@@ -5,8 +5,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns a line such as "limits: [{path: ..., max: 50MB}]" for a path such as "tenants[0].limits"
-// or "tenants[0].limits[2]", or "" if there is none.
+// Returns an example line of YAML for the policy key at `path`, or "" if there is none. For
+// "tenants[0].limits" or "tenants[0].limits[2]", that is "limits: [{path: ..., max: 50MB}]".
 [[nodiscard]] std::string_view example_for(std::string_view path);
 
 // Returns whether the items of the list at this path are mappings.

@@ -89,8 +89,8 @@ Result<EntryValues> parse_entry_values(std::string_view text) {
   return values;
 }
 
-// Parses one entry, whether or not it has expired. An error message completes the phrase "an entry
-// ...", as in "without newValue", and never quotes the entry.
+// Parses one confirmation of a loss, whether or not it has expired. An error message is a fragment
+// such as "without newValue", which callers put after "an entry". It never quotes the entry.
 Result<Suppression> parse_confirmation_entry(std::string_view text, std::chrono::sys_seconds now) {
   if (text.size() > max_owner_entry_bytes) return failure("with more than 4 KiB");
   auto parsed = parse_entry_values(text);

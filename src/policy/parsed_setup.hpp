@@ -32,8 +32,9 @@ namespace tempo_admission::policy {
 // The setup must outlive this object.
 class ParsedSetup {
  public:
-  // If a `running` setup has a tempo.yaml that its version refuses, pods of an older version may
-  // still run with it, so older versions are tried too. A `planned` setup gets no such second try.
+  // `running` describes pods that may already run, and `planned` describes future pods. If Tempo's
+  // version rejects the tempo.yaml of a `running` setup, older versions are tried too, because pods
+  // of an older version may still run with that file.
   enum class Stage : bool { running, planned };
 
   // `work` may have a cache of parsed files, and a budget (`effort`) that bounds the CPU time of
@@ -139,15 +140,15 @@ class ParsedSetup {
     return tempo::judge_config_of_any(text.bytes, settings, other_versions).tempo_accepts == false;
   }
 
-  // Returns whether Tempo certainly fails to decode a tempo.yaml. `is_decoded` is not enough,
-  // because it is also false for an empty file, and for a file whose shape depends on an unknown
-  // ${NAME}.
+  // Returns whether Tempo certainly fails to decode a tempo.yaml. A false `is_decoded` does not
+  // prove that: it is also false for an empty file, and for a file whose structure depends on an
+  // unknown ${NAME}.
   [[nodiscard]] bool fails_to_decode(const Text& text) {
     return !parsed_contents(text).is_decoded && all_versions_refuse(text, other_versions_);
   }
 
-  // Returns the files to read as tempo.yaml. That is usually one whole file. Helm values may show
-  // only parts of the file, which are then layered over each other.
+  // Returns the files to read as tempo.yaml. That is usually one whole file. If only fragments of
+  // the file are known, as from Helm values, all are returned, to be layered over each other.
   [[nodiscard]] std::vector<const Text*> select_config_files() {
     std::vector<const Text*> whole_files;
     std::vector<const Text*> parts;
@@ -173,9 +174,10 @@ class ParsedSetup {
     return suitable == whole_files.rend() ? whole_files.back() : *suitable;
   }
 
-  // Charges the budget in advance for comparing the retentions, and for looking up each tenant in
-  // the policy's suppressions, which can permit a loss. Both costs are estimated in CPU
-  // instructions, and converted to the budget's coarser unit, steps. Sets is_too_large_.
+  // Charges `effort` in advance for comparing the retentions, and for looking up each tenant in the
+  // policy's suppressions. The costs are estimated in CPU instructions, and converted to the
+  // budget's unit, steps. Sets `is_too_large_` if the budget runs out or a file was too large to
+  // parse.
   void charge_for_comparison(const Model& model, Effort& effort) {
     const auto instructions_for_suppressions =
         overrides_ ? overrides_->tenants.size() * cost_of(model.suppressions) : 0;
@@ -194,8 +196,8 @@ class ParsedSetup {
     return older;
   }
 
-  // Parses the text again as older versions do, and keeps that result in place of the first.
-  // Returns false if the older versions refuse the text too.
+  // Parses tempo.yaml again as older versions of Tempo do, and replaces the cached contents with
+  // the result. Returns false if the older versions reject the file too.
   [[nodiscard]] bool retry_with_older_versions(const Text& text) {
     const std::vector<tempo::Version> older = older_minor_versions();
     const bool all_refuse = all_versions_refuse(text, older);
@@ -214,8 +216,8 @@ class ParsedSetup {
     if (!fails_to_decode(text)) return add_config_layer(text);
     if (stage_ == Stage::running && retry_with_older_versions(text)) return add_config_layer(text);
     has_refused_config_ = true;
-    // Settings can sometimes be extracted even from a refused file. A placeholder is a ${NAME} in
-    // place of a block of fields.
+    // Use whatever settings could be extracted, although Tempo rejects the file. `placeholders` are
+    // the variables such as ${NAME} that stand for a whole mapping.
     const tempo::ConfigContents& contents = parsed_contents(text);
     const bool has_settings = !contents.fields.empty() || !contents.placeholders.empty();
     if (has_settings) return add_config_layer(text);

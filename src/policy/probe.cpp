@@ -31,7 +31,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A template for a probe object that one rule selects.
+// Describes the object to create in a dry run, so that one rule selects it and the webhook is
+// called.
 struct ProbeShape {
   const Rule* rule = nullptr;
   std::string_view kind;
@@ -47,8 +48,9 @@ std::string_view minimal_valid_file(TextFormat format) {
   return "tenants: []\n";
 }
 
-// Returns one shape for each rule for files or Services. ConfigMaps come first, because only their
-// webhooks can fail closed, and only then does the API server report why a webhook call failed.
+// Returns a candidate probe object for each rule for files or Services. ConfigMaps come first,
+// because they give better diagnostics. The API server reports why a webhook call failed only under
+// `failurePolicy: Fail`, which only the webhooks for ConfigMaps can have.
 std::vector<ProbeShape> list_probe_shapes(const Model& model) {
   std::vector<ProbeShape> shapes;
   shapes.reserve(model.texts.size() + model.services.size());
@@ -141,8 +143,8 @@ class ProbeSearch {
            matches(webhook.objects, request.object.labels()) && conditions_send_all(webhook, needs);
   }
 
-  // A probe must not violate any rule. A refusal would end it after its first phase, and audit mode
-  // would count the violation.
+  // The probe object must not violate any rule. A refusal in the mutating phase would keep it from
+  // reaching the validating phase, and the mode `audit` would count a violation.
   [[nodiscard]] bool violates_no_rule(const kube::AdmissionRequest& request) const {
     const Decision decision = decide(policy_, {.request = request, .phase = kube::Phase::mutate});
     return std::ranges::none_of(decision.findings, denies_if_enforced);

@@ -79,7 +79,7 @@ std::optional<RuleHit> find_rollout_rule(const Policy& policy, const Question& q
   return std::nullopt;
 }
 
-// Only a rule for files can turn its ratchet off.
+// Only rules for files can turn off `ratchet`, so every other rule tolerates old errors.
 bool rule_has_ratchet(const Policy& policy, const Finding& finding) {
   const auto& rules = policy.model().texts;
   const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);

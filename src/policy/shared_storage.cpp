@@ -74,8 +74,8 @@ std::string serialize_retentions(const RetentionAndStorage& state) {
 }
 
 // Returns a loss wherever the checked installation (`pair.after`) certainly has a shorter retention
-// than the other one (`pair.before`). That has the same effect as shortening a retention, so the
-// code that compares a change is reused.
+// than another on the same storage (`pair.before`). For the other installation's traces, that is
+// like a change that shortens the retention, so the code for changes is reused.
 std::vector<Loss> find_losses_of_other_installation(const Model& model, const Change& pair,
                                                     std::string_view other_name) {
   const ParsedSetup other = parse_as_running(model, pair.before);
@@ -85,8 +85,8 @@ std::vector<Loss> find_losses_of_other_installation(const Model& model, const Ch
   std::vector<LossCause> causes = find_loss_causes(other_state, checked_state);
   std::erase_if(causes, [](const LossCause& cause) {
     if (cause.kind != LossCause::Kind::retention || !cause.is_certain()) return true;
-    // If the other installation never deletes traces, it is assumed to leave that job to the
-    // checked one, as in a migration.
+    // Skip the case in which the other installation never deletes traces. It presumably leaves
+    // deletion to the checked installation on purpose, as in a migration.
     return cause.before->number == infinite_retention;
   });
   const ChangeContext context{.namespace_name = pair.namespace_name,

@@ -35,8 +35,8 @@ bool has_error(const std::vector<Finding>& findings) {
       findings, [](const Finding& finding) { return finding.what.severity == Severity::error; });
 }
 
-// Returns the ConfigMap's keys that may hold the declaration, such as tenants.yaml. The keys come
-// from the policy's rules for declarations. A rule counts only if it has selected the ConfigMap.
+// Returns the ConfigMap keys that may hold the declared tenants, such as tenants.yaml. They come
+// from the rules for declared tenants that selected the ConfigMap in `decision`.
 std::set<std::string> list_declaration_keys(const Policy& policy, const Decision& decision) {
   std::set<std::string> keys;
   for (const TextRule& rule : policy.model().texts) {
@@ -49,8 +49,8 @@ std::set<std::string> list_declaration_keys(const Policy& policy, const Decision
   return keys;
 }
 
-// Reads the objects from `parts`, the files of a declaration. `backend` is the system in which the
-// objects will be created.
+// Reads the declared tenants, access policies and tokens from the files in `parts`. `backend` is
+// the system in which they will be created.
 Result<tempo::DeclaredObjects> read_declaration_objects(
     const std::vector<tempo::DeclaredTenantsPart>& parts, const Policy& policy,
     std::string_view backend) {
@@ -62,8 +62,9 @@ Result<tempo::DeclaredObjects> read_declaration_objects(
   return tempo::read_declared_objects(parts, policy.model().text_limits, backend);
 }
 
-// Reads the declaration from a ConfigMap for which the policy has made `decision`. If the
-// declaration must not be provisioned, the result has the reason in place of the objects.
+// Reads the declared tenants, access policies and tokens from a ConfigMap. `decision` has the
+// policy's findings about that ConfigMap. If they must not be provisioned, the result's `objects`
+// holds the reason instead.
 StoredDeclaration read_checked_declaration(const Policy& policy, const Decision& decision,
                                            Readings& files) {
   std::vector<tempo::DeclaredTenantsPart> parts;
@@ -83,8 +84,8 @@ StoredDeclaration read_checked_declaration(const Policy& policy, const Decision&
             .text = std::move(whole_text),
             .objects = std::move(objects)};
 
-  // The declaration is unusable. The caller still gets the raw objects, as far as they can be read,
-  // so that it can revoke access. If no rule specifies a file, the usual key is tried.
+  // Nothing may be provisioned. Still return whatever can be read, so that the caller can revoke
+  // access. If no rule specifies a key, try the usual one.
   if (parts.empty())
     for (const ConfigMapText& file : files.texts("tenants.yaml"))
       parts.push_back({.key = file.key, .text = file.text()});
@@ -101,9 +102,9 @@ StoredDeclaration read_checked_declaration(const Policy& policy, const Decision&
 
 StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Object& config_map,
                                           std::chrono::sys_seconds now) {
-  // A Helm hook writes a preflight copy only to learn whether the policy would allow a declaration.
-  // The webhook does not record the copy's access changes in the audit log, so the copy must not
-  // grant any access.
+  // Never provision from a preflight copy, which a Helm hook creates only to test whether the
+  // policy would allow the contents. The webhook does not write the copy's access changes to the
+  // audit log, so they would go unrecorded.
   if (is_preflight_declaration(config_map))
     return {.findings = {},
             .text = {},

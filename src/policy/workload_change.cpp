@@ -58,8 +58,9 @@ RetentionAndStorage with_intended_retention(RetentionAndStorage state) {
   return state;
 }
 
-// Detects a retention that the running module does not read, by comparing the intended state with
-// the state that Tempo applies. Borrows the files.
+// Detects that Tempo ignores the retention in tempo.yaml, because the file sets the field of a
+// module that does not run. Compares the retention that the author intended with the one that Tempo
+// applies. Borrows the files.
 class UnreadRetention {
  public:
   explicit UnreadRetention(const ParsedSetup& files) : files_(files) {
@@ -68,7 +69,8 @@ class UnreadRetention {
     intended_ = with_intended_retention(applied_);
   }
 
-  // Returns a cause that borrows from this object, or nullopt if no tenant loses traces.
+  // Returns the loss that the ignored retention causes, or nullopt if no tenant loses traces. The
+  // result points into this object.
   [[nodiscard]] std::optional<LossCause> cause() const {
     if (intended_.of_process.is_same(applied_.of_process)) return std::nullopt;
     // Tempo does not start if it cannot load its files, and so deletes nothing.
@@ -142,8 +144,9 @@ std::vector<Loss> build_workload_loss_findings(const Model& model, const ChangeC
   return build_loss_findings(model, context, std::move(causes));
 }
 
-// Returns the losses from changed settings, or none if a new file cannot be parsed. The intended
-// retentions are compared, because UnreadRetention separately reports one that Tempo does not read.
+// Returns the losses from changed settings, or none if a new file cannot be parsed. This assumes
+// that Tempo applies the retention written in tempo.yaml. If Tempo ignores that retention,
+// `UnreadRetention` reports it separately.
 std::vector<Loss> find_losses_from_update(const Model& model, const ChangeContext& context,
                                           const ParsedSetup& before, const ParsedSetup& after) {
   if (after.is_unreadable()) return {};
@@ -153,7 +156,8 @@ std::vector<Loss> find_losses_from_update(const Model& model, const ChangeContex
   drop_causes_without_effect(after, causes);
   for (LossCause& cause : causes) {
     hide_contents_of_stored_files(cause);
-    // No review of a ConfigMap sees a flag, so this is the only chance to refuse the edit.
+    // Let a strict policy refuse an edited flag even if the loss is uncertain. This is the only
+    // chance, because the reviews of ConfigMaps never see flags.
     if (is_edit_of_pod_flag(cause)) cause.evidence.add(Evidence::certain_if_strict);
   }
   return build_workload_loss_findings(model, context, std::move(causes));
@@ -167,9 +171,9 @@ const tempo::OverridesJudgement* find_known_overrides(const ParsedSetup& setup) 
   return path.is_known() && path.text.empty() ? &tenants_without_a_file() : nullptr;
 }
 
-// Adds a finding if a tenant loses its rate limit, so that Tempo refuses its spans. The review of
-// the ConfigMap usually finds that. But kustomize creates a new ConfigMap for each edit, and then
-// only the workload's update shows both the old and the new overrides.
+// Adds a finding if a tenant loses its rate limit, which makes Tempo reject all its spans. The
+// review of the ConfigMap usually finds that. But kustomize creates a new ConfigMap for each edit,
+// and then only the workload's update shows both the old and the new overrides.
 void report_lost_rate_limit(const Model& model, const ChangeContext& context,
                             const ParsedSetup& before, const ParsedSetup& after,
                             std::vector<Loss>& losses) {
@@ -179,8 +183,8 @@ void report_lost_rate_limit(const Model& model, const ChangeContext& context,
   if (old_overrides == nullptr) return;
   // Only the distributor applies rate limits.
   if (!after.runs_any_of(tempo::module::distributor)) return;
-  // The new ConfigMap got a warning when it was created, so this finding is only useful as a
-  // refusal.
+  // Report this only if it refuses the write. The user already got a warning when the new ConfigMap
+  // was created.
   if (collector.enforcement_of({Evidence::outage, Evidence::workload}) !=
       Enforcement::refused_until_confirmed)
     return;
@@ -188,8 +192,8 @@ void report_lost_rate_limit(const Model& model, const ChangeContext& context,
        tenants_that_lose_their_rate(*old_overrides, *after.overrides())) {
     Diagnostic problem = lost_rate(*tenant);
     if (collector.suppresses(problem)) continue;
-    // Only the first tenant is reported. Its name is from a stored file, so its line is given
-    // instead.
+    // Report only the first tenant, and give its line instead of its name. The name is from a
+    // stored file, which the user may have no right to read.
     problem.message.insert(
         0, "line " + std::to_string(problem.position.line) + " of the new overrides has ");
     problem.path = problem.tenant_name = std::string();
@@ -211,8 +215,8 @@ void report_unread_retention(const Model& model, const ChangeContext& context,
   problem.hint = "store the tempo.yaml for this version of Tempo first";
 }
 
-// Parses the stored files that a workload mounts. During an upgrade, even the new workload may
-// mount a tempo.yaml for the version that still runs, so Stage::running tries older versions too.
+// Parses the stored files that a workload mounts, and falls back to older versions of Tempo if
+// necessary. During an upgrade, even the new workload may mount a tempo.yaml for the old version.
 ParsedSetup parse_mounted_setup(const Model& model, const Setup& setup, SharedWork work) {
   return ParsedSetup(model, setup, ParsedSetup::Stage::running, work);
 }
@@ -252,7 +256,8 @@ std::optional<std::vector<Loss>> compare_without_overrides(const Model& model,
                                                            const ChangeContext& context,
                                                            const WorkloadChange& change) {
   constexpr std::uint64_t steps_for_config = 200'000;
-  // A new workload is compared with itself, which leaves only the check for an unread retention.
+  // A new workload is compared with itself. The only possible finding is then that Tempo would
+  // ignore the retention in tempo.yaml.
   Setup before = change.before != nullptr ? *change.before : change.after;
   Setup after = change.after;
   if (take_overrides_files(before) != take_overrides_files(after)) return std::nullopt;
@@ -298,8 +303,8 @@ std::vector<Loss> find_workload_losses(const Policy& policy, const Question& que
   const Model& model = policy.model();
   if (model.loss_mode == Mode::off) return {};
   ChangeContext context = make_change_context(question);
-  // A user confirms an intended loss by writing the new value into the policy. If that value is
-  // hidden, the user writes this digest of the new pod's settings instead.
+  // A user normally confirms an intended loss by writing the new value into the policy. If the
+  // finding must not show that value, the user writes this digest of the pod's settings instead.
   context.digest_of_write = crypto::sha256_hex(change.pod_settings);
   auto losses = compare_workloads(model, context, change, work);
   if (!losses) losses = compare_without_overrides(model, context, change);

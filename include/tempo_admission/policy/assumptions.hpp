@@ -24,7 +24,8 @@ namespace tempo_admission::policy {
 // because each rule can specify a version. If no rule applies, returns a single version.
 //
 // The last two arguments give the name, labels and namespace of the ConfigMap that will hold
-// tempo.yaml. They decide which rules apply. An empty part is unknown, and matches every rule.
+// tempo.yaml. They decide which rules apply. Leave any of the three empty if it is unknown; it then
+// matches every rule.
 [[nodiscard]] std::vector<ChosenVersion> choose_config_versions(
     const Policy& policy, const Setup& setup, const Terms& terms,
     const kube::PlannedObject& config_map = {}, std::string_view namespace_name = {});

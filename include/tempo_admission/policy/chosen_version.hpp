@@ -27,7 +27,7 @@ enum class VersionSource : std::uint8_t {
   label,     // The ConfigMap has a version label.
   image,     // The tag of Tempo's image shows the release.
   fallback,  // The release is not specified, so the policy's default applies.
-  unknown    // There is no default either, so the newest of the possible versions is chosen.
+  unknown    // Not specified, and no default: the newest possible version is chosen.
 };
 
 // Returns the name that reports and logs use for the source.
@@ -42,21 +42,21 @@ struct ChosenVersion {
   // This finding tells the user why the choice may be wrong, for example because the label is
   // "latest" or contradicts the image.
   std::optional<Diagnostic> doubt;
-  // If the source is `unknown`, these versions may run as well. They are in ascending order.
+  // The other versions that may be running, in ascending order. Set only if `from` is `unknown`.
   std::vector<tempo::Version> other_versions;
-  // The label or image tag that caused `doubt`, such as "latest". If an update leaves it unchanged,
-  // the finding in `doubt` is not new.
+  // The label or image tag, such as "latest", that made the version uncertain. If an update leaves
+  // it unchanged, the finding in `doubt` is not new.
   std::string doubted = {};
 
-  // If this program does not know the release's minor version (the 2.3 of 2.3.1), one of these
-  // members is true, depending on whether the release is newer or older than `version`.
+  // True if the release that really runs is newer, or older, than every minor version that this
+  // program knows. For example, release 2.3.1 is checked as `version` 2.4, and sets `is_older`.
   bool is_newer = false;
   bool is_older = false;
-  // Even if its minor version is known, the release may have more fields than `version`. Any value
-  // except `no` gives the reason, for example that the release is a later patch.
+  // Why the running release may have more fields than `version` although its minor version is
+  // known, for example because it is a later patch release. Otherwise `no`.
   tempo::Later later = tempo::Later::no;
-  // True if the release's minor version may be unknown to this program: the release is newer or
-  // older, or its label is vague, like "latest". No automatic fix is offered for such a release.
+  // True if this program may not know the release's minor version: `is_newer` or `is_older` is set,
+  // or the label is vague, like "latest". No automatic fix is offered for such a release.
   bool is_foreign = false;
 
   // The user's tempo.yaml sets enable_legacy_overrides. Together with the version, that setting
@@ -82,8 +82,8 @@ struct ChosenVersion {
   [[nodiscard]] bool is_same(const ChosenVersion& other) const {
     return is_same_release(other) && enables_legacy == other.enables_legacy;
   }
-  // Equal choices also have the same source. No comparison includes `doubt`, `doubted` or
-  // `is_foreign`, which do not change how a file is read.
+  // Two choices are equal if is_same() holds and they have the same source. `doubt`, `doubted` and
+  // `is_foreign` are never compared, because they do not change how a file is read.
   friend bool operator==(const ChosenVersion& a, const ChosenVersion& b) {
     return a.is_same(b) && a.from == b.from;
   }

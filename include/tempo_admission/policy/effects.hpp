@@ -13,15 +13,15 @@
 
 namespace tempo_admission::policy {
 
-// An effect is one line of the summary. A rule whose mode differs between namespaces has a line for
-// each mode.
+// One line of the summary of what a policy refuses or patches. A rule whose mode differs between
+// namespaces has a line for each mode.
 struct PolicyEffect {
   std::string name;  // A part of the policy, such as "tenants/overrides" or "retention".
   Mode mode = Mode::off;
   std::string namespaces;  // Either "all", or a list of the first few namespaces.
   std::string action;      // For example, "refuses a bad overrides.yaml".
   // If the effect comes from a limit on a setting, this is the limit in short form, such as
-  // "ingestion.rate_limit_bytes max 50MB". It is empty for other effects, and in the mode off.
+  // "ingestion.rate_limit_bytes max 50MB". It is empty for other effects, and in the mode `off`.
   std::string limit = {};
 
   [[nodiscard]] std::string line() const {
@@ -29,13 +29,14 @@ struct PolicyEffect {
   }
 };
 
-// Returns the whole summary. `now` decides which temporary parts of the policy have expired.
+// Returns the summary of what the policy refuses or patches. `now` decides which temporary parts of
+// the policy have expired.
 [[nodiscard]] std::vector<PolicyEffect> effects_of(const Policy& policy,
                                                    std::chrono::sys_seconds now);
 
-// Rules usually find Tempo's objects by the label app.kubernetes.io/name=tempo. The policy's
-// `recognize.charts` lists Helm charts whose objects count even without that label. Returns the
-// names of these charts, or an empty set if no active rule selects by the label.
+// Returns the Helm charts that the policy lists in `recognize.charts`. Their objects count as
+// Tempo's even without the usual label app.kubernetes.io/name=tempo. Returns an empty set if no
+// active rule selects objects by that label.
 [[nodiscard]] std::set<std::string> recognized_charts(const Policy& policy);
 
 }  // namespace tempo_admission::policy

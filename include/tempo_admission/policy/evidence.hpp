@@ -17,8 +17,8 @@ enum class Evidence : std::uint8_t {
   // The review could not see an input that matters, such as a mounted ConfigMap. The finding
   // only warns, unless the policy has `strictUpdates`.
   incomplete,
-  // No review can determine whether the change loses traces, for example because a bucket's name
-  // becomes ${BUCKET}. With `strictUpdates`, that counts as a certain loss.
+  // It cannot be verified whether the change loses traces, for example because a bucket's name
+  // becomes ${BUCKET}. With the policy option `strictUpdates`, this counts as a certain loss.
   certain_if_strict,
   // The problem exists only if Tempo runs with -config.expand-env, or only if it runs without.
   one_reading,
@@ -33,24 +33,25 @@ enum class Evidence : std::uint8_t {
 
   // Does the stored object already have the problem?
 
-  old,             // The stored object has the same problem, so the write passes.
-  kept_by_edit,    // The write edits the affected tenant, and so must fix that tenant's errors.
-  improved,        // The write only improves the affected tenant, for example by throttling it.
-  just_corrected,  // The last change fixed the problem, and another user is reverting that change.
-  no_worse,        // The problem does not get worse but still warns, like a nearly full ConfigMap.
+  old,           // The stored object has the same problem, so the write passes.
+  kept_by_edit,  // The problem is old, but the write edits the affected tenant and so must fix it.
+  improved,      // The write only improves the affected tenant, for example by throttling it.
+  just_corrected,  // The previous write fixed the problem, and another user now brings it back.
+  // The problem, such as a nearly full ConfigMap, gets no worse. It still gets a warning.
+  no_worse,
   old_annotation,  // The stored Service has the same problem in its annotations.
 
   // Does the write lose traces?
 
   outage,  // Tempo would start to refuse all spans of a tenant.
-  // The write only reverts the last change, so it needs no confirmation. If the same user made that
-  // change, the write may also violate a limit.
+  // The write only reverts the previous write, so a loss of traces needs no confirmation. If one
+  // user made both writes, the revert may also violate a limit of the policy.
   undo,
   confirmed,  // The user has declared in the policy that this loss is intended.
-  // Tempo has two files: tempo.yaml and the per-tenant overrides. A write may hold only one file.
-  // The ConfigMap with the other file is then the "neighbour".
-  neighbour,         // The neighbour was read, and reveals the loss.
-  unread_neighbour,  // The new retention may be set in a neighbour that was not read.
+  // Tempo's two files, tempo.yaml and the per-tenant overrides, may be in two ConfigMaps. While one
+  // ConfigMap is written, the other is called its "neighbour".
+  neighbour,         // The loss shows only together with the other ConfigMap's file.
+  unread_neighbour,  // The other ConfigMap was not read, and may set the new retention.
 
   // Does a retention break a limit of the policy, such as "at least 10d"?
 
@@ -116,8 +117,9 @@ enum class Excuse : std::uint8_t {
 // Returns the excuse's name as it appears in the log and the audit annotation.
 [[nodiscard]] std::string_view to_string(Excuse excuse);
 
-// Whether the API server will store the object, or only performs a dry run. Evidence from other
-// objects counts for less in a dry run, because their updates have not been stored either.
+// Whether the API server will store the object, or only performs a dry run. In a dry run, findings
+// that depend on other objects are treated more mildly, because the updates of those objects have
+// not been stored either.
 enum class Write : bool { stored, dry_run };
 
 }  // namespace tempo_admission::policy

@@ -31,8 +31,9 @@ class UsedSuppressions {
       : model_(policy.model()), now_(now) {}
 
   void add(const Diagnostic& suppressed, std::string_view reason, std::string_view namespace_name);
-  // Marks every suppression that is active in the namespace as used. Call this if some suppressed
-  // findings were only counted, because any of these suppressions may have matched them.
+  // Marks every suppression that is active in the namespace as used. Call this if a result only
+  // counts some suppressed findings, without listing them. It is then unknown which suppressions
+  // matched.
   void add_unlisted(std::string_view namespace_name);
   // Returns the used suppressions, in the policy's order.
   [[nodiscard]] std::vector<PolicyException> exceptions() const;

@@ -11,8 +11,8 @@ namespace tempo_admission::policy {
 
 // Holds one ConfigMap, or the reason why it could not be fetched.
 struct FetchedConfigMap {
-  // The whole ConfigMap, or "" after a failure. The webhook's answer must never quote it, because
-  // any pod can send a review, even without the right to read this ConfigMap.
+  // The whole ConfigMap, or "" after a failure. The webhook's response must never quote it, because
+  // any pod can call the webhook, even without the right to read this ConfigMap.
   std::string json = {};
   // After a failure, this gives the reason as the end of a sentence, such as "it does not exist".
   std::string failure = {};

@@ -40,8 +40,8 @@ struct Handling {
   // A suppression can be limited to the path of a field. If this member is set, suppressions are
   // matched against it instead of the finding's path.
   std::string_view path = {};
-  // For a finding about lost traces, the caller looks up the suppression that confirms the loss as
-  // intended, and passes it here. No other suppression applies to such a finding.
+  // The suppression that confirms this loss of traces as intended, or null. The caller looks it up.
+  // No other suppression can turn off a finding about lost traces.
   const Suppression* confirmation = nullptr;
 };
 
@@ -60,18 +60,21 @@ class FindingCollector {
                    std::string_view namespace_name = {}, Write write = Write::stored)
       : model_(model), now_(now), namespace_name_(namespace_name), write_(write) {}
 
-  // Returns a copy for a "rollout": the write of a workload or of a resource of tempo-operator.
-  // `mode` is the policy's mode for such writes, `workloadMode` or `operatorMode`.
+  // Returns a copy of the collector for reviewing a workload or a resource of tempo-operator.
+  // `mode` is the policy's mode for such objects: `workloadMode` or `operatorMode`.
   [[nodiscard]] FindingCollector for_rollout(Mode mode) const;
 
-  // Returns the finding's effective mode. Only a collector from for_rollout() changes the mode:
-  //  - a problem that stops Tempo takes the rollout's mode;
-  //  - a loss of traces keeps its mode, if the rollout's mode is warn or enforce;
+  // Returns the finding's mode, such as `warn` or `enforce`, in the review of a workload or
+  // operator resource. That review has a mode too, which was passed to for_rollout():
+  //  - a problem that stops Tempo takes the review's mode;
+  //  - a loss of traces keeps its mode, if the review's mode is `warn` or `enforce`;
   //  - any other finding takes the milder of the two modes.
+  // In any other review, the finding keeps its mode.
   [[nodiscard]] Mode mode_in_rollout(const Finding& finding) const;
 
-  // Sets the finding's severity and mode, and marks the problem as old if the stored object already
-  // had it. add() calls this. Call it again after you add evidence to a finding.
+  // Sets the finding's severity and mode from the policy and the finding's evidence. Also marks the
+  // problem as old if the stored object already had it. add() calls this. Call it again after you
+  // add evidence to a finding.
   void weigh(Finding& finding) const;
 
   // Adds the entry to `result.findings`, and returns true. An entry is a Finding, or a struct with
@@ -98,8 +101,8 @@ class FindingCollector {
     return false;
   }
 
-  // The functions below predict what add() would do, so that a caller can stop searching for more
-  // findings, or choose a message first. A Diagnostic is a finding's code, position and message.
+  // The functions below predict how add() would treat a finding, without adding it. A caller can
+  // use them to stop searching for more findings, or to choose a message.
   [[nodiscard]] Enforcement enforcement_of(EvidenceSet evidence) const;
   [[nodiscard]] Mode mode_of(Mode rule_mode, EvidenceSet evidence) const;
   [[nodiscard]] Severity severity_of(const Diagnostic& problem, EvidenceSet evidence = {}) const;
@@ -115,16 +118,18 @@ class FindingCollector {
   [[nodiscard]] bool is_error(const FindingInfo& info) const;
   // Returns whether the policy's `severity` setting has an entry for the problem's code.
   [[nodiscard]] bool has_severity_override(const Diagnostic& problem) const;
-  // Returns whether the problem is an unknown field that a recognized mistake explains
-  // (`is_named_mistake`), and the policy does not lower its severity to a warning.
+  // Returns whether an unknown field must be treated as a mistake, rather than as a field of a
+  // newer Tempo. That needs a recognized cause such as a typo (`is_named_mistake`), and a policy
+  // that has not lowered the finding to a warning.
   [[nodiscard]] bool is_upheld_mistake(const Diagnostic& problem) const;
   // Returns whether the code is an error, and is not suppressed for the tenant's field at `path`.
   [[nodiscard]] bool is_error_for(const FindingInfo& info, std::string_view tenant,
                                   std::string_view path = {}) const;
 
-  // A user who writes `defaults:` among the tenants accidentally creates a tenant of that name, and
-  // gets a finding about it. Returns whether `problem` is a warning that merely follows from this
-  // mistake, such as that the tenant has no rate limit. The caller omits such a warning.
+  // Returns whether `problem` is a warning that only results from a tenant being named `defaults`,
+  // such as that this tenant has no rate limit. The caller omits such a warning. A user who writes
+  // `defaults:` among the tenants creates that tenant by accident, and gets a separate finding
+  // about it.
   [[nodiscard]] bool follows_from_name(const Diagnostic& problem) const;
 
   // Returns an upper bound on the CPU instructions needed to search the suppressions for one

@@ -9,8 +9,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns a key that is equal if two rules have found the same problem. It borrows from the
-// finding. The position is first because it is the quickest to compare.
+// Returns a key that is equal if two rules have found the same problem. The key holds references
+// into `finding`. The position comes first because it is the quickest to compare.
 [[nodiscard]] inline auto identity_across_rules(const Finding& finding) {
   const Diagnostic& problem = finding.what;
   return std::tie(problem.position, problem.path, problem.code, problem.message, finding.key);
@@ -23,8 +23,8 @@ namespace tempo_admission::policy {
   return std::tuple_cat(identity_across_rules(finding), std::tie(finding.rule, finding.mode));
 }
 
-// Returns whether the problem concerns the overrides file as a whole. Such a problem is reported
-// only once, at one tenant that serves as an example.
+// Returns whether the problem concerns the overrides file as a whole, although it is reported for
+// one tenant. That tenant only serves as an example.
 [[nodiscard]] bool stands_for_whole_file(const Diagnostic& problem);
 
 // Returns a key that recognizes a problem before and after an edit of the file. The key leaves out

@@ -25,8 +25,8 @@
 
 namespace tempo_admission::policy {
 
-// A Change borrows two setups, which describe the files and flags that Tempo runs with. The
-// `version` of each must be set.
+// One Tempo installation before and after a change. Each borrowed `Setup` describes the files and
+// flags that Tempo runs with, and must have its `version` set.
 struct Change {
   const Setup& before;
   const Setup& after;
@@ -35,8 +35,8 @@ struct Change {
   // resource, such as TempoStack. May be empty.
   std::string_view writer = {};
   std::optional<std::chrono::sys_seconds> now = {};  // Used to find expired confirmations.
-  // The change keeps the files and only moves to a later Tempo. The user is assumed to remove any
-  // setting that the later Tempo refuses.
+  // True if the change keeps the files and only upgrades Tempo. The user is assumed to remove any
+  // setting that the new version rejects.
   bool is_upgrade = false;
   // Tempo moves to another namespace, and so leaves its PersistentVolumeClaims behind.
   bool changes_namespace = false;

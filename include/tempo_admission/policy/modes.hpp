@@ -25,15 +25,16 @@ struct NamespaceMode {
 
 [[nodiscard]] const std::vector<NamespaceMode>& namespace_modes(const Policy& policy);
 
-// Returns the namespace's ceiling: the mode of the first entry that matches. If no entry matches or
-// the name is empty, the ceiling is enforce, which lowers nothing.
+// Returns the strictest mode that a rule may have in this namespace. That is the mode of the first
+// matching entry in `namespaceModes`. Returns `enforce` if no entry matches or the name is empty.
 [[nodiscard]] Mode namespace_ceiling(const Policy& policy, std::string_view namespace_name);
 
-// Returns the ceiling of the namespaces that only "*" matches, or enforce if no entry has "*".
+// Returns the strictest mode that a rule may have in a namespace that is not listed in
+// `namespaceModes`. That is the mode of the entry for "*", or `enforce` without such an entry.
 [[nodiscard]] Mode ceiling_of_unlisted(const Policy& policy);
 
-// Returns the policy as it applies in the namespace, with every mode capped at the ceiling. The
-// rules keep their indices. The returned policy has no `namespaceModes`.
+// Returns the policy as it applies in the namespace, with every mode capped at the namespace's
+// entry in `namespaceModes`. The rules keep their indices. The result has no `namespaceModes`.
 [[nodiscard]] const Policy& in_namespace(const Policy& policy, std::string_view namespace_name);
 // Returns the policy as it applies in the namespace of the question's request. If the namespace is
 // unknown, as it can be for a file that is checked outside a cluster, no mode is lowered.
@@ -47,8 +48,8 @@ struct NamespaceMode {
 
 // Returns the strictest mode among all rules and checks of the policy, ignoring `namespaceModes`.
 [[nodiscard]] Mode strictest_mode(const Policy& policy);
-// Returns the highest ceiling of any namespace that these globs may match. An empty list means all
-// namespaces.
+// Returns the strictest mode that `namespaceModes` allows in any namespace that these globs may
+// match. An empty list means all namespaces.
 [[nodiscard]] Mode highest_ceiling(const Policy& policy,
                                    const std::vector<std::string>& namespaces);
 // Returns the strictest mode that is left in any namespace once `namespaceModes` is applied.

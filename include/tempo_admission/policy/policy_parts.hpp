@@ -19,9 +19,9 @@ struct PolicyPart {
   std::string name;  // The report of untested parts prints this name.
   // Removes the part from a Model.
   std::function<void(Model&)> remove;
-  // If this is true, the part is covered only if a test fails without it. Some parts cannot make a
-  // test fail: a limit may only warn, and a test cannot expect a warning. Such a part is covered if
-  // its removal changes the answer to a test's write in any way.
+  // If true, the part counts as tested only if removing it makes a test fail. False for a part that
+  // no test can detect in that way, such as a limit that only warns: a test cannot expect a
+  // warning. Such a part counts as tested if removing it changes the webhook's response at all.
   bool can_fail_test = true;
   // True if the part allows something that another part refuses, such as a higher max for one
   // tenant.
@@ -31,9 +31,9 @@ struct PolicyPart {
   std::string summarized_by = {};
 };
 
-// Returns the parts that the user wrote, without those inherited from the built-in policy
-// `extends`, which may be empty. Parts that have no effect at `now`, such as an expired exception,
-// are omitted.
+// Returns the removable elements of the policy that the user wrote, such as rules and limits. Omits
+// those inherited from the built-in policy `extends`, which may be empty. Also omits those that
+// have no effect at `now`, such as an expired exception.
 [[nodiscard]] std::vector<PolicyPart> list_policy_parts(const Policy& policy,
                                                         std::string_view extends,
                                                         std::chrono::sys_seconds now);

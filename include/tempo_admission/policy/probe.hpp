@@ -44,8 +44,9 @@ struct Probe {
   std::vector<kube::Phase> phases;  // The phases in which the webhook is certain to be called.
 };
 
-// Returns a probe whose object violates no rule, and is certain to be sent to a validating webhook.
-// Returns nullopt if no such object is found for the namespace with these labels.
+// Returns an object whose dry-run creation shows whether the API server reaches the webhook. The
+// object violates no rule, and is certain to be sent to a validating webhook. Returns nullopt if no
+// such object is found for the namespace with these labels.
 [[nodiscard]] std::optional<Probe> build_probe(const Policy& policy,
                                                const RegisteredWebhooks& registered,
                                                const kube::StringMap& namespace_labels);

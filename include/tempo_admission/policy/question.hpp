@@ -35,13 +35,13 @@ struct Holder {
   };
 
   Is is = Is::object;
-  // The keys of the object's `data` that Tempo is known to read, such as "tempo.yaml" for the
-  // format `config`. Their files are checked even if no rule of the policy lists these keys. A
-  // placeholder ConfigMap has exactly one entry.
+  // Maps a kind of file to the key in the object's `data` that Tempo is known to read it from, such
+  // as `config` to "tempo.yaml". These files are checked even if no rule of the policy lists their
+  // keys. A placeholder ConfigMap has exactly one entry.
   std::map<TextFormat, std::string> keys = {};
   bool is_mounted = false;  // A container is known to mount this object's per-tenant overrides.
-  // False for a placeholder whose file may end up in any namespace. The request's namespace is then
-  // arbitrary, and the rules for every namespace apply.
+  // False if the object only wraps a bare file, which may end up in any namespace. The request's
+  // namespace is then arbitrary, and the rules for every namespace apply.
   bool has_namespace = true;
   // If the file is not in an object yet, this describes the object that will hold it. Rules match
   // their selectors against it, and its unknown parts match every selector.
@@ -52,10 +52,10 @@ struct Holder {
   friend bool operator==(const Holder&, const Holder&) = default;
 };
 
-// One review may parse a file several times, such as with and without variables expanded. These
-// passes can share a cache and an Effort, the budget that bounds the work spent on untrusted input.
-// Both are borrowed, and `cache` may be set only if `effort` is. If both are null, each pass has a
-// separate budget.
+// Lets several passes over a file, such as with and without variables expanded, share one parse
+// cache and one work budget (`effort`). The budget bounds the CPU time spent on untrusted input.
+// Both pointers are borrowed, and `cache` may be set only if `effort` is. If both are null, each
+// pass has a separate budget.
 struct SharedWork {
   Effort* effort = nullptr;
   tempo::ParseCache* cache = nullptr;
@@ -88,21 +88,22 @@ struct Terms {
   // If the user checks an upgrade to `version`, this is the version that runs today.
   std::optional<tempo::Version> upgraded_from = {};
   std::size_t max_findings = 0;  // The limit on findings in one file, or 0 for the default.
-  // A tenant with an entry in the overrides file does not inherit the default limits of tempo.yaml,
-  // which is reported as a finding. This option (--keep-defaults) attaches the lost defaults to the
-  // finding, so that --fix can copy them to the tenant.
+  // The option --keep-defaults, with which --fix copies the default limits of tempo.yaml to a
+  // tenant. A tenant with an entry in the overrides file does not inherit those defaults. If this
+  // is true, the finding about that carries the defaults to copy.
   bool keeps_defaults = false;
   // The object is already in the cluster, so its next write will be an update. Rules that cover
   // only updates then apply too, although the synthetic request is a creation.
   bool is_stored = false;
-  // Checks a synthetic update that changes nothing as if it edited every tenant and left all errors
-  // in place. `scan` uses this to find the tenants whose next edit would be refused.
+  // Treats the request as an edit of every tenant that fixes none of their errors, although it
+  // changes nothing. `scan` uses this to find the tenants whose next edit would be refused.
   bool edits_every_tenant = false;
-  // True if an earlier check found that Tempo's overrides API is enabled. It is used with
-  // `edits_every_tenant`, whose synthetic update has no `Setup` that could show this.
+  // True if an earlier check found that Tempo's overrides API is enabled. It is needed with
+  // `edits_every_tenant`, because that check has no `Setup` from which to learn this.
   bool has_overrides_api = false;
-  // The request's namespace is only a default, because neither the manifest nor the user specified
-  // one. The default still selects the rules, but must not decide which tenants the object may own.
+  // True if the request's namespace is only a default, because neither the manifest nor the user
+  // specified one. The default is used to select rules. It is not used to decide which tenants the
+  // object may define.
   bool assumes_namespace = false;
   // The start of each kubectl command that a hint prints. It may have flags that choose a cluster.
   ShellCommand kubectl{"kubectl"};

@@ -20,8 +20,8 @@ namespace tempo_admission::policy {
 
 struct Reach {
   std::string rule;  // For example, "tenants/overrides" or "retention".
-  // The limit in short form, such as "ingestion.rate_limit_bytes max 50MB". Empty if this is the
-  // reach of the rule itself.
+  // The policy's limit in short form, such as "ingestion.rate_limit_bytes max 50MB". Empty if the
+  // counts below are for the rule itself.
   std::string limit = {};
   std::size_t services = 0;
   std::size_t config_maps = 0;
@@ -31,7 +31,8 @@ struct Reach {
   // Explains why the rule or limit applies to nothing. It is also set if a retention limit seems to
   // misspell a tenant's name, and so applies only to the defaults.
   std::string no_match_reason = {};
-  std::optional<PolicyException> exception = {};  // Set if the limit is an exception.
+  // Set if the limit replaces a general limit for some tenants or namespaces.
+  std::optional<PolicyException> exception = {};
 
   [[nodiscard]] bool is_empty() const { return services + config_maps + secrets + defaults == 0; }
 };
@@ -49,8 +50,8 @@ struct PlannedFile {
   tempo::Text text;
 };
 
-// Returns the reach of each rule and limit, in the policy's order. Omits built-in rules, and any
-// rule or limit that is off or has expired.
+// Counts the objects and tenants that each rule and limit of the policy applies to, in the policy's
+// order. Omits built-in rules, and any rule or limit that is off or has expired.
 [[nodiscard]] std::vector<Reach> compute_reach(const Policy& policy,
                                                std::optional<std::chrono::sys_seconds> now,
                                                const std::vector<ScannedObject>& objects,

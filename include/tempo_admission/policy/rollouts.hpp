@@ -20,7 +20,7 @@ namespace tempo_admission::policy {
 inline constexpr std::string_view workload_group = "apps";
 inline constexpr std::string_view operator_group = "tempo.grafana.com";
 
-// These annotations of a pod template change with tempo.yaml, so that the pods roll.
+// The values of these pod annotations change with tempo.yaml, so that a new file restarts the pods.
 inline constexpr std::string_view chart_checksum_annotation = "checksum/config";
 inline constexpr std::string_view operator_checksum_annotation = "tempo.grafana.com/config.hash";
 
@@ -60,8 +60,9 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 // Returns the request's row of rollout_kinds, or null.
 [[nodiscard]] const RolloutKind* rollout_kind_of(const kube::AdmissionRequest& request);
 
-// Returns the index and mode of the first rule that selects the request. No rule selects the
-// mutating phase, a deletion, a subresource, or a request that the policy exempts.
+// Returns the index and mode of the first rule that selects this workload or operator resource.
+// Always returns nullopt for the mutating phase, a deletion, a subresource, or a request that the
+// policy exempts.
 [[nodiscard]] std::optional<RuleHit> find_rollout_rule(const Policy& policy,
                                                        const Question& question);
 
@@ -78,8 +79,8 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 // empty, `namespaceModes` is ignored.
 [[nodiscard]] Mode workload_mode(const Policy& policy, std::string_view namespace_name);
 
-// Returns whether the finding's rule has a ratchet, which means that the rule tolerates an error
-// that the stored object has too.
+// Returns whether the finding's rule only warns about an error that the stored object already has.
+// The policy calls that a ratchet.
 [[nodiscard]] bool rule_has_ratchet(const Policy& policy, const Finding& finding);
 
 // Returns the policy's option `strictUpdates`. With that option, the state after each write must be

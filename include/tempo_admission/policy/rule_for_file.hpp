@@ -12,12 +12,14 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether the file goes unchecked because it is under an unexpected `key`. That requires a
-// rule for this `format` that selects the request's ConfigMap, or would do so with Tempo's label.
+// Returns whether the file goes unchecked because its `key` in the ConfigMap is one that no rule
+// expects. That is, some rule for this `format` selects the request's ConfigMap, or would select it
+// with Tempo's label, but reads a different key.
 [[nodiscard]] bool is_under_other_key(const Model& model, const kube::AdmissionRequest& request,
                                       std::string_view key, TextFormat format);
 
-// The webhook refers to `scan` instead of printing the rule, because the rule quotes the policy.
+// The webhook refers the user to `scan` for the missing rule. Printing the rule here would reveal
+// parts of the policy.
 inline constexpr const char* advice_for_other_key =
     "add the rule that tempo-admission scan prints for it";
 

@@ -22,7 +22,7 @@ namespace tempo_admission::policy {
 
 using tempo::Text;
 
-// One Setup covers all of Tempo's components that have the same image and the same
+// Describes how a group of Tempo's components runs. They share the image and the setting of
 // -config.expand-env. Any member may be empty because the fact is not known.
 struct Setup {
   // Each Text is one file that Tempo reads, such as tempo.yaml or the per-tenant overrides.

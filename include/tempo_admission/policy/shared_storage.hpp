@@ -20,8 +20,8 @@ struct Store {
   // Identifies the bucket and prefix in normalized form, so that different spellings are equal. The
   // address is only compared, and never shown.
   std::string address;
-  // True if the address means the same server in every cluster. False if the host is a Service
-  // name.
+  // True if the address means the same server in every cluster. False if the host is the name of a
+  // Kubernetes Service.
   bool is_global = false;
   // True if the installation runs a component that deletes old traces from the store.
   bool deletes_old_traces = false;
@@ -45,9 +45,10 @@ struct Store {
                                                              const Change& pair,
                                                              std::string_view other_name);
 
-// Makes the same comparison as check_shared_storage(), but returns each loss in a form that a user
-// can confirm as intended. Call this if the checked installation is about to start deleting from
-// the store. Returns nothing if the policy turns off the check for lost traces.
+// Like check_shared_storage(), finds traces that one installation deletes and the other should
+// keep. Returns each as a `Loss`, which a user can confirm as intended. Call this if the checked
+// installation is about to start deleting from the store. Returns nothing if the policy turns off
+// the check for lost traces.
 [[nodiscard]] std::vector<Loss> find_shared_storage_losses(const Policy& policy, const Change& pair,
                                                            std::string_view other_name);
 

@@ -29,13 +29,16 @@ struct StoredDeclaration {
   // The objects as the user wrote them, unvalidated and as far as they can be read. The caller
   // needs them to revoke access even while the declaration has errors.
   tempo::DeclaredObjects raw_objects = {};
-  // This is true if the declaration is valid in itself, and only the policy forbids it.
+  // True if the list of tenants is well-formed, and is unusable only because it violates the
+  // policy.
   bool is_only_forbidden = false;
 };
 
-// Checks a ConfigMap from the cluster as if it were created now, and reads its declaration.
-// `objects` is an error if no rule for declarations selects the ConfigMap, or if any finding is an
-// error, even under a rule that is not enforced. The function is pure and thread-safe.
+// Checks a stored ConfigMap as if it were created now, and reads the tenants, access policies and
+// tokens that it declares. The function is pure and thread-safe.
+//
+// The result's `objects` is an error if no rule for declared tenants selects the ConfigMap. It is
+// also an error if any finding is, even under a rule that is not enforced.
 [[nodiscard]] StoredDeclaration read_stored_declaration(const Policy& policy,
                                                         const kube::Object& config_map,
                                                         std::chrono::sys_seconds now);

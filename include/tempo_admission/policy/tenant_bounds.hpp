@@ -20,7 +20,7 @@ struct NumericBound {
   std::string text;   // The bound as written in the policy, such as "30MB".
 };
 
-// The strictest of all limits on one field, whatever their modes are.
+// The highest `min` and the lowest `max` that the policy sets for one field, in any mode.
 struct NumericBounds {
   std::optional<NumericBound> min;
   std::optional<NumericBound> max;

@@ -11,15 +11,15 @@
 
 namespace tempo_admission::policy {
 
-// Finds the first gap that may set this field of tempo.yaml, and returns why that part of the input
-// could not be read. Returns "" if no gap can set the field. The field must be about retention,
-// storage or multitenancy.
+// Returns why this field of tempo.yaml may have an unknown value, or "" if it is certain. Each of
+// `gaps` is an input that could not be read, and the reason comes from the first that may set the
+// field. The field must be about retention, storage or multitenancy.
 [[nodiscard]] std::string_view explain_why_field_is_uncertain(std::span<const Gap> gaps,
                                                               std::string_view field);
 
-// Some files cannot be evaluated at all, such as the templates of a user's own Helm chart. Returns
-// whether a line of such a file mentions retention, storage or multitenancy. An edit of that line
-// may then lose stored traces.
+// Returns whether a line mentions retention, storage or multitenancy, so that editing it may lose
+// stored traces. This is for files that cannot be evaluated at all, such as the templates of a
+// user's own Helm chart.
 [[nodiscard]] bool may_affect_stored_traces(std::string_view line);
 
 // A Helm value whose path is known, but whose content is not. The class infers from the path which
@@ -32,8 +32,9 @@ class UnknownValue {
   // Returns whether the value sets this limit of Tempo, such as "ingestion.rate_limit_bytes". Only
   // the last keys of the two paths are compared.
   [[nodiscard]] bool sets_limit(std::string_view limit) const;
-  // Returns true if the path refers to a single limit, or clearly has nothing to do with limits,
-  // like "gateway.port". Returns false for a path like "overrides", which may contain any limit.
+  // Returns whether the path shows which of Tempo's per-tenant limits the value sets. True for the
+  // path of a single limit, and for one that sets none, like "gateway.port". False for a path like
+  // "overrides", which may contain any limit.
   [[nodiscard]] bool has_known_effect() const;
   // Returns whether the value belongs to this tenant, as "overrides.shop.ingestion" belongs to the
   // tenant shop.

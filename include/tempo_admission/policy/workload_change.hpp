@@ -31,15 +31,15 @@ struct WorkloadChange {
 [[nodiscard]] std::vector<Loss> find_workload_losses(const Policy& policy, const Question& question,
                                                      const WorkloadChange& change, SharedWork work);
 
-// Returns the single finding that the files are too large to compare, for a caller that has already
-// found this out. Returns nothing if the policy has turned off the check for losses.
+// Returns the finding that an update may lose traces, because its files are too large to compare.
+// Returns nothing if the policy has turned off the check for losses.
 [[nodiscard]] std::vector<Loss> make_too_large_losses(const Policy& policy,
                                                       const Question& question);
 
-// Old traces are deleted by one of two modules of Tempo: the compactor or the backend worker. Each
-// module reads a different retention field of tempo.yaml. If the file sets only the field of the
-// module that does not run, Tempo's default applies instead. Returns a finding with the code in
-// `info` if that default is shorter.
+// Returns a finding with the code in `info` if Tempo ignores the retention in tempo.yaml, and uses
+// a shorter default. Either the compactor or the backend worker deletes old traces, and each reads
+// a different retention field. The default applies if the file sets only the field of the module
+// that does not run.
 [[nodiscard]] std::optional<Diagnostic> check_unread_retention(const Policy& policy,
                                                                const Setup& setup,
                                                                const FindingInfo& info,

@@ -46,8 +46,8 @@ void drop_cross_rule_duplicates(std::vector<Finding>& findings) {
   std::set<std::string_view> rules_with_duplicates;
   for (const Finding& finding : findings) {
     const bool is_duplicate = strictest[identity(finding)]->rule != finding.rule;
-    // A finding with `omitted` counts its rule's unlisted findings. If some of the rule's listed
-    // findings were duplicates, the unlisted ones may be too, so the count is discarded.
+    // A finding with `omitted` is a summary that counts a rule's further findings. If some of the
+    // rule's findings were dropped as duplicates, that count may be too high, so it is removed.
     if (finding.omitted && !rules_with_duplicates.contains(finding.rule))
       unique_findings.push_back(finding);
     else if (is_duplicate)
@@ -75,9 +75,9 @@ void mark_rules_that_would_deny(const Policy& policy, Decision& decision) {
     });
 }
 
-// Attaches the rule's `reason`, which often says whom to ask, to every error of the rule, for the
-// webhook's answer. Reports show the reason only once, so it is added to just one hint: that of the
-// first policy violation with the strictest mode.
+// Attaches the rule's `reason`, which often says whom to ask, to the rule's errors. Every error
+// gets it in `reason_of_rule`, for the webhook's response. Reports should show it only once, so
+// only one hint gets it: that of the first policy violation with the strictest mode.
 void attach_rule_reason(const auto& rule, std::vector<Finding>& findings) {
   if (rule.reason.empty()) return;
   Finding* first_violation = nullptr;
@@ -93,9 +93,9 @@ void attach_rule_reason(const auto& rule, std::vector<Finding>& findings) {
   if (first_violation != nullptr && !is_in_a_hint) add_reason(first_violation->what, rule.reason);
 }
 
-// A finding about lost traces suggests a suppression with which the user can confirm the loss. This
-// removes those suggestions if the write also violates a retention limit. The write would still be
-// refused, and the corrected write needs a different suppression.
+// Removes the suggestions on how to confirm a loss of traces, if the write also violates a
+// retention limit of the policy. Confirming would not help: the write would still be refused, and
+// the corrected write needs a different confirmation.
 void withhold_confirmations(std::vector<Finding>& findings) {
   if (std::ranges::none_of(findings, denies_for_retention)) return;
   for (Finding& finding : findings) finding.confirmation = finding.owners_entry = std::string();
@@ -129,7 +129,8 @@ void add_history_to_hint(Finding& finding) {
     start_hint_with(finding.what, note);
 }
 
-// Findings about lost traces are skipped, because they already have a hint for an undo.
+// Explains in the hint that the finding only warns because the write undoes the last change.
+// Findings about lost traces already have such a hint.
 void replace_hint_if_undo(Finding& finding) {
   if (!finding.evidence.has(Evidence::undo) || is_about_loss(finding.what)) return;
   finding.what.hint = "this is only a warning, because it undoes the last change";

@@ -43,8 +43,9 @@ bool refuses_a_loss(const Decision& decision) {
   });
 }
 
-// Returns a line that counts the owners' expired and invalid entries, which may explain why a loss
-// is still refused. Returns "" if there are no such entries, or if no loss is refused.
+// Returns a line that counts the expired and invalid entries in the namespace's ConfigMap of
+// confirmations. They may explain why a loss of traces is still refused. Returns "" if there are no
+// such entries, or if no loss is refused.
 std::string describe_ignored_confirmations(const Model& model, const Decision& decision) {
   std::vector<std::string> counts;
   std::size_t expired = 0;
@@ -77,8 +78,9 @@ bool is_from_tenants_chart(const kube::AdmissionRequest& request) {
   return request.object.annotations().contains("tempo-admission.io/limits");
 }
 
-// Returns advice on revoking a token with kubectl, if the refusal fails an upgrade of the chart
-// tempo-tenants, because Helm then cannot apply a revocation. Returns "" for any other refusal.
+// Returns advice on revoking a token with kubectl, or "" if it is not needed. It is needed if this
+// refusal fails an upgrade of the chart tempo-tenants, because the user then cannot revoke a token
+// through Helm.
 std::string advise_revoking_without_helm(const kube::AdmissionRequest& request,
                                          const Decision& decision) {
   const bool fails_upgrade =
@@ -88,14 +90,14 @@ std::string advise_revoking_without_helm(const kube::AdmissionRequest& request,
   const ShellCommand kubectl{"kubectl", "-n", request.namespace_name};
   const ShellCommand find_declaration = kubectl.with(
       {"get", "configmap", "-o", "name", "-l", selector + ",tempo-admission.io/tenants=true"});
-  // Deleting a token from the list does not revoke it until an upgrade succeeds. So the part in
-  // parentheses explains how to list a deleted token again.
+  // The advice in parentheses is for a user who has deleted the token from the list. That revokes
+  // nothing until an upgrade succeeds, so the token must be listed again, as inactive.
   return "\n  To revoke a token meanwhile, set only its status to inactive (if it is not listed, "
          "give its name to a copy of another token). The CronJob then ends it:\n    " +
          kubectl.with({"edit"}).text() + " $(" + find_declaration.text() + ")\n";
 }
 
-// Returns whether the write updates a declaration, and changes who has access to Tempo.
+// Returns whether the write updates the declared tenants, and changes who has access to Tempo.
 bool updates_declared_access(const Question& question, const Decision& decision) {
   return question.request.operation == kube::Operation::update &&
          std::ranges::count(decision.changes, TenantChange::What::access, &TenantChange::what) > 0;
@@ -112,8 +114,9 @@ bool would_refuse_revocation(const Finding& finding, const Model& model) {
   return !lets_revocation_pass;
 }
 
-// A refused change of access may be a rotation, which gives a leaked token a new password. Returns
-// the advice to revoke the token instead, or "" if a revocation would be refused too.
+// Returns the advice to revoke a token, or "" if a revocation would be refused too. The refused
+// write may have been meant to give a leaked token a new password. Revoking the token is then a way
+// to end the leak without first fixing the errors.
 std::string advise_revoking_despite_errors(const Model& model, const Question& question,
                                            const Decision& decision) {
   if (!updates_declared_access(question, decision)) return {};

@@ -23,9 +23,9 @@ namespace tempo_admission::policy {
 [[nodiscard]] bool changes_config(const Model& model, const Question& question,
                                   const Decision& decision);
 
-// Returns the owners' kubectl command for all refused losses, or "" if the owners cannot confirm
-// any. A denial should show only one way to confirm. So if the command covers a finding, this
-// function erases the suggested suppression from that finding.
+// Returns the kubectl command with which the namespace's owners confirm all refused losses of
+// traces, or "" if they cannot confirm any. Also erases the suggested policy entry from each
+// finding that the command covers, so that the denial shows only one way to confirm.
 [[nodiscard]] std::string take_owners_command(const Policy& policy, const Question& question,
                                               Decision& decision);
 
@@ -35,9 +35,10 @@ namespace tempo_admission::policy {
                                        const Decision& decision, const std::string& owners_command);
 
 // Returns the advice to restart Tempo's pods, or nullopt if the write does not change tempo.yaml.
-// It is for a write that was refused, confirmed and repeated. In the first attempt, Helm may have
-// updated the workloads although their ConfigMap was refused. The pods then have the checksum of
-// the new file already, so the second attempt does not restart them.
+//
+// The advice is needed when the user repeats a refused write after confirming it. In the first
+// attempt, Helm may have put the new file's checksum on the pods although the ConfigMap was
+// refused. The second attempt leaves the checksum unchanged, and so restarts no pod.
 [[nodiscard]] std::optional<std::string> restart_advice(const Policy& policy,
                                                         const Question& question,
                                                         const Decision& decision);

@@ -12,7 +12,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns false for an index outside the text, including one that has wrapped around from 0 - 1.
+// Returns false for any index outside the text, so a caller may pass `start - 1` even if `start` is
+// 0.
 bool is_inside_word(std::string_view text, std::size_t index) {
   if (index >= text.size()) return false;
   const char character = text[index];

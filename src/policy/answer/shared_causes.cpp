@@ -27,8 +27,8 @@ using CauseKey = decltype(cause_key(std::declval<Finding>()));
 
 std::vector<SharedCause> by_cause(std::span<const Finding* const> findings) {
   std::vector<SharedCause> causes;
-  // A tenant may have several findings with the same key. Its n-th such finding is grouped with the
-  // n-th of each other tenant.
+  // A tenant may have several findings with the same code and field. Its first such finding is
+  // grouped with the first of each other tenant, its second with their second, and so on.
   std::map<std::pair<std::string_view, CauseKey>, std::size_t> count_by_tenant;
   std::map<std::pair<CauseKey, std::size_t>, std::size_t> index_of_cause;
   for (const Finding* finding : findings) {

@@ -37,8 +37,8 @@ bool is_in_unlabelled_object(const Finding& finding) {
   return finding.evidence.has(Evidence::unlabelled);
 }
 
-// Returns whether an unchanged file could get this warning on every write. For other findings, the
-// rules themselves omit problems that the stored object already has.
+// Returns whether an unchanged file could get this warning again on every write. Other warnings do
+// not repeat, because the rules omit them if the stored object has the same problem.
 bool may_repeat_on_every_write(const Finding& finding) {
   const bool depends_on_tempo_version = finding.what.is_of_some_versions;
   return is_in_unlabelled_object(finding) || depends_on_tempo_version ||
@@ -50,11 +50,13 @@ bool changes_version_label(const kube::AdmissionRequest& request) {
          request.old_object.labels().find(kube::version_label);
 }
 
-// Returns whether Helm may not show this denial, so that it must be repeated as warnings. Helm
-// continues after a refused update. If it then fails to create an object, it prints only that error
-// and the warnings. With `strictUpdates`, refusing a new tempo.yaml or a file for a new version can
-// cause such a failure, because a new component would not start with the stored file. kubectl
-// prints every error. tests/e2e/test_refusals_in_clients.py shows both.
+// Returns whether Helm may hide this denial from the user, so that it must be repeated as warnings.
+//
+// Helm continues after a refused update. If it then fails to create an object, it prints only that
+// later error and the warnings. With `strictUpdates`, this happens if a new tempo.yaml or a file
+// for a new version is refused: a new component is then refused too, because it would not start
+// with the stored file. kubectl prints every error. tests/e2e/test_refusals_in_clients.py shows
+// both.
 bool may_helm_hide_denial(const Model& model, const Question& question, const Decision& decision) {
   const kube::AdmissionRequest& request = question.request;
   const bool updates_files = request.operation == kube::Operation::update &&
@@ -75,9 +77,11 @@ bool changes_file_or_version(const kube::AdmissionRequest& request, const Findin
 bool is_deferred_to_workload_review(const Model& model, const Question& question,
                                     const Finding& finding) {
   if (!finding.what.is_of_some_versions) return false;
-  // The workload may lack the labels too, and then gets no review.
+  // Do not wait if the ConfigMap lacks the labels that rules select by. Its workload may lack them
+  // too, and is then never reviewed.
   if (is_in_unlabelled_object(finding)) return false;
-  // Only a new tempo.yaml needs a rollout. Tempo reloads the tenants' overrides while it runs.
+  // Only findings in tempo.yaml can wait. Tempo reloads the tenants' overrides while it runs, so no
+  // write of the workload follows them.
   const auto rule = std::ranges::find(model.texts, finding.rule, &TextRule::name);
   const bool is_in_tempo_yaml = rule != model.texts.end() && rule->format == TextFormat::config;
   return is_in_tempo_yaml && question.request.is_core("ConfigMap") &&
@@ -102,9 +106,9 @@ std::set<std::uint32_t> find_unchanged_variable_lines(const kube::AdmissionReque
   return line_numbers;
 }
 
-// Tempo expands variables only with the flag -config.expand-env, so some findings depend on that
-// flag. This drops such a finding if its line has a variable and is unchanged. The writer was
-// warned when the line was first stored.
+// Drops the findings about a ${VARIABLE} in a line that the write does not change. The user was
+// warned when the line was first stored. This concerns only findings that depend on whether Tempo
+// runs with -config.expand-env.
 void drop_findings_on_unchanged_variables(const kube::AdmissionRequest& request,
                                           std::vector<Finding>& findings) {
   std::map<std::string, std::set<std::uint32_t>> lines_by_key;
@@ -134,8 +138,8 @@ std::vector<Finding> select_findings_for_warnings(const Model& model, const Ques
         return true;
       });
   drop_findings_on_unchanged_variables(request, selected);
-  // One error is included so that caller_warnings() does not claim that the write passes. The error
-  // itself does not become a warning.
+  // If the write is refused, add one of its errors. Otherwise caller_warnings() would word the
+  // warnings as if the write passed. The error itself does not become a warning.
   const auto error = std::ranges::find_if(decision.findings, denies);
   if (!selected.empty() && error != decision.findings.end()) selected.push_back(*error);
   return selected;

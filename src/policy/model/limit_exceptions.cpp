@@ -18,7 +18,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A limit can replace only limits that come earlier in this order.
+// The rank of a limit in the policy. An exception replaces only limits of a lower rank.
 enum class Precedence : std::uint8_t { plain, for_namespaces, for_tenants, dated };
 
 Precedence precedence_of(const Limit& limit) {
@@ -27,8 +27,8 @@ Precedence precedence_of(const Limit& limit) {
   return limit.tenants.empty() ? Precedence::for_namespaces : Precedence::for_tenants;
 }
 
-// Exempts the `excepted` tenants from one bound of `general`. `min_or_max` is &Limit::min or
-// &Limit::max.
+// Exempts the `excepted` tenants from the `min` or the `max` of the limit `general`. `min_or_max`
+// is &Limit::min or &Limit::max.
 //
 // The other constraints of `general`, such as its pattern, must still apply to these tenants. So
 // the bound is moved from `general` into a new limit that excludes them. Returns the new limit.
@@ -92,8 +92,8 @@ std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
   std::erase_if(limits, [&](const Limit& limit) {
     if (limit.mode == Mode::off) return true;
     if (limit.namespaces.empty()) return false;
-    // An unknown namespace could be any, so the limit is kept. Only an exception for whole
-    // namespaces is dropped, because it would lift the general bound for every tenant.
+    // An unknown namespace could be any, so keep the limit. But drop an exception for whole
+    // namespaces, which would otherwise lift the general `min` or `max` for every tenant.
     if (!namespace_name) return limit.is_exception && limit.tenants.empty();
     return !matches_any(limit.namespaces, *namespace_name);
   });
@@ -102,7 +102,8 @@ std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
       record_ended_exception(limit, *limit.until, limits);
   std::erase_if(limits, [&](const Limit& limit) { return is_past(limit.until, now); });
   for (const Bound min_or_max : {&Limit::min, &Limit::max}) apply_exceptions(min_or_max, limits);
-  // A limit that has lost its only bound to an exception has nothing left to check.
+  // Drop the limits that are now empty, because an exception has replaced their only `min` or
+  // `max`.
   std::erase_if(limits, [](const Limit& limit) { return !demands_something(limit); });
   return limits;
 }

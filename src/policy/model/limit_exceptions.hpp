@@ -26,8 +26,9 @@ namespace tempo_admission::policy {
 // would leave its tenants without any enforced bound.
 [[nodiscard]] bool takes_precedence(const Limit& exception, const Limit& general);
 
-// Returns the limits that apply in the namespace at this time, with the exceptions applied. For
-// example, if an exception gives the tenant shop a max of 50MB, the general max excludes shop.
+// Returns the policy's limits that apply in the namespace at this time, with the exceptions
+// applied. For example, if an exception gives the tenant "shop" a `max` of 50MB, the general `max`
+// no longer applies to "shop".
 //
 // If the time is unknown, dated exceptions count as ended. If the namespace is unknown, the limits
 // of every namespace apply, but an exception for a whole namespace does not.

@@ -40,8 +40,9 @@ Policy make_capped_policy(Mode ceiling, Model model) {
 
 }  // namespace
 
-// Stores the entries, and builds a capped copy of the policy for each ceiling. A request then only
-// has to pick a copy. `by_ceiling` is indexed by Mode, and stays empty if there are no entries.
+// Stores the policy's `namespaceModes`. Also builds a copy of the policy capped at each of the four
+// modes, so that a request only has to pick the copy for its namespace. `by_ceiling` is indexed by
+// `Mode`, and stays empty if there are no entries.
 void set_namespace_modes(std::vector<NamespaceMode> entries, Model& model) {
   if (entries.empty()) return;
   model.by_ceiling = {make_capped_policy(Mode::off, model), make_capped_policy(Mode::audit, model),
@@ -90,12 +91,12 @@ const Policy& in_namespace(const Policy& policy, std::string_view namespace_name
              : capped_policies[static_cast<std::size_t>(namespace_ceiling(policy, namespace_name))];
 }
 
-// If the request's namespace is only a guess, no ceiling is applied.
+// If the request's namespace is only a guess, `namespaceModes` is ignored.
 const Policy& in_namespace(const Policy& policy, const Question& question) {
   return in_namespace(policy, question.holder.has_namespace ? question.request.namespace_name : "");
 }
 
-// The empty name has the ceiling enforce, which lowers nothing.
+// For an empty namespace name, in_namespace() lowers no mode.
 const Policy& without_namespace_modes(const Policy& policy) {
   return in_namespace(policy, "");
 }
@@ -109,10 +110,11 @@ Mode strictest_mode(const Policy& policy) {
   return mode;
 }
 
-// A namespace that no entry matches has the ceiling enforce.
+// A namespace that matches no entry of `namespaceModes` allows `enforce`.
 Mode highest_ceiling(const Policy& policy, const std::vector<std::string>& namespaces) {
   Mode highest = Mode::off;
-  // The first matching entry decides, so a glob is dropped once an entry covers all of it.
+  // The first matching entry decides a namespace's mode. So once an entry matches all namespaces of
+  // a glob, later entries cannot affect that glob, and it is removed from `remaining`.
   Globs remaining = namespaces.empty() ? Globs{"*"} : namespaces;
   for (const NamespaceMode& entry : namespace_modes(policy)) {
     if (may_overlap(entry.namespaces, remaining)) highest = std::max(highest, entry.mode);

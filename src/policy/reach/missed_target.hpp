@@ -16,7 +16,8 @@
 
 namespace tempo_admission::policy {
 
-// The conditions are tested in this order, so an object that fails a later one is a closer match.
+// The conditions under which a rule or limit applies to an object. They are tested in this order,
+// so an object that fails a later condition is a closer match.
 enum class TestedCondition : std::uint8_t {
   chart,
   label,
@@ -45,20 +46,22 @@ struct MissedTarget {
   [[nodiscard]] std::string format_message() const;
 };
 
-// Returns a miss for an object that has none of the expected names. `noun` is the kind of name in
-// the singular, such as "namespace".
+// Explains that a rule or limit does not apply because the object has none of the expected names.
+// `noun` is the kind of name in the singular, such as "namespace".
 [[nodiscard]] MissedTarget make_name_miss(TestedCondition condition, const std::string& noun,
                                           const Globs& expected_names,
                                           std::set<std::string> actual_names);
 
-// Both overloads return nullopt if the rule selects the request's object.
+// Both overloads explain why the rule does not select the request's object, or return nullopt if it
+// does.
 [[nodiscard]] std::optional<MissedTarget> explain_miss(const ServiceRule& rule,
                                                        const kube::AdmissionRequest& request);
 [[nodiscard]] std::optional<MissedTarget> explain_miss(const TextRule& rule,
                                                        const kube::AdmissionRequest& request);
 
-// Stores `miss` in `closest` if it is a closer match. If both failed the same condition, merges
-// their actual names.
+// Keeps in `closest` the explanation for the object that came closest to matching a rule. Replaces
+// it with `miss` if that object came closer. If both failed the same condition, merges their actual
+// names.
 void keep_closest_miss(const MissedTarget& miss, std::optional<MissedTarget>& closest);
 
 }  // namespace tempo_admission::policy

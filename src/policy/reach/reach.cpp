@@ -74,8 +74,8 @@ std::optional<TenantNames> read_tenant_names(std::string_view overrides,
   return std::nullopt;
 }
 
-// Lists all of the limit's tenants and namespaces, whereas a row of the report has only the first
-// few.
+// Describes a limit that is an exception to a general limit. Lists all of its tenants and
+// namespaces, unlike `Reach::limit`, which has only the first few.
 PolicyException describe_limit_exception(const Limit& limit) {
   return {.kind = "limit",
           .subject = summarize_limit(limit) +
@@ -85,7 +85,8 @@ PolicyException describe_limit_exception(const Limit& limit) {
           .until = limit.until ? text_of_day(*limit.until) : ""};
 }
 
-// The limits under `retention` belong to no rule, and apply wherever any rule checks Tempo's files.
+// Stands in for the rule of a limit under the policy's `retention`. Such limits belong to no rule,
+// and apply wherever any rule checks Tempo's files.
 constexpr const TextRule* any_rule = nullptr;
 
 struct ReachTally {
@@ -110,8 +111,9 @@ struct FileHolder {
   std::map<const TextRule*, MissedTarget> misses = {};
 };
 
-// Returns whether the tally's limit applies to the defaults in the object's tempo.yaml. A retention
-// limit for specific tenants does too, because a tenant without an entry inherits the default.
+// Returns whether the policy limit that `tally` counts applies to the defaults in the object's
+// tempo.yaml. That includes a retention limit for specific tenants, because a tenant without an
+// entry in the overrides file inherits the default retention.
 bool limit_applies_to_defaults(const FileHolder& holder, const ReachTally& tally) {
   if (tally.limit == nullptr || !holder.has_config ||
       !holder.rules_limiting_defaults.contains(tally.rule))
@@ -151,12 +153,12 @@ void count_reach(const FileHolder& holder, ReachTally& tally) {
   ++(holder.is_secret ? tally.reach.secrets : tally.reach.config_maps);
 }
 
-// Returns the tally's reach, with an explanation if it applies to nothing. `object_kind` is the
-// kind of object that the rule is for, such as "Service".
+// Returns the final counts for a rule or limit, with an explanation if it applies to nothing.
+// `object_kind` is the kind of object that the rule is for, such as "Service".
 Reach finish_reach(const ReachTally& tally, const std::string& object_kind) {
   Reach reach = tally.reach;
-  // A retention limit for a tenant without an entry applies to the defaults, which may be intended.
-  // It counts as a miss only if some entry has a similar name.
+  // A retention limit for a tenant that has no overrides still applies to the defaults, which may
+  // be intended. Report it only if another tenant has a similar name, which suggests a typo.
   const bool has_misspelt_tenant = reach.tenants == 0 && tally.closest_miss &&
                                    tally.closest_miss->condition == TestedCondition::tenant &&
                                    tally.closest_miss->find_similar_name();
@@ -207,7 +209,8 @@ class ReachCounter {
          find_rules_for_planned_object(model_, file.text.format, file.object, file.namespace_name))
       if (const TextRule& rule = model_.texts[index]; rule.wants_secrets || !holder.is_secret)
         add_file(rule, file.text.bytes, kube::Object(), holder);
-    // Limits on tenants also apply to the defaults, even if the resource lists no tenant.
+    // The limits of a rule for overrides also apply to the defaults in tempo.yaml, even if the
+    // operator resource lists no tenant.
     for (const std::size_t index :
          find_rules_for_planned_object(model_, TextFormat::overrides, {}, file.namespace_name))
       holder.rules_limiting_defaults.insert(&model_.texts[index]);
@@ -224,8 +227,9 @@ class ReachCounter {
   }
 
  private:
-  // Adds a tally for each active limit. A limit on a setting that has moved between Tempo versions
-  // is stored once for each path. Those copies share a position in the policy, and get one tally.
+  // Adds a counter for each active limit of the policy. If a setting has moved between Tempo
+  // versions, its limit is stored once for each path. Those copies have the same position in the
+  // policy file, and share one counter.
   void add_limit_tallies(const std::string& name, const TextRule* rule,
                          const std::vector<Limit>& limits) {
     std::set<Position> seen;
@@ -285,7 +289,7 @@ class ReachCounter {
         add_file(rule, file.text(), config_map, holder);
   }
 
-  // `config_map` is absent for a planned file.
+  // `config_map` is absent if the file comes from an operator resource or a Secret.
   void add_file(const TextRule& rule, std::string_view text, const kube::Object& config_map,
                 FileHolder& holder) const {
     TenantNames& tenants = holder.tenants[&rule];

@@ -24,15 +24,15 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns a key that is equal for the same finding in both readings, and borrows from the finding.
-// The message is left out, because it may quote a value.
+// Returns a key that is equal for the same finding with and without variable expansion. The key
+// holds references into `finding`. The message is left out, because it may quote a value.
 auto identity_across_readings(const Finding& finding) {
   const Diagnostic& problem = finding.what;
   return std::tie(problem.position, problem.path, problem.code, problem.severity, finding.key,
                   finding.rule);
 }
 
-// Returns the findings of one reading that the other lacks.
+// Returns the findings in `reading` that are not in `other`.
 std::vector<Finding*> find_exclusive_findings(Decision& reading, const Decision& other) {
   std::set<decltype(identity_across_readings(other.findings.front()))> other_identities;
   for (const auto& finding : other.findings)
@@ -52,8 +52,8 @@ Mode strictest_error_mode(const std::vector<Finding*>& findings) {
   return mode;
 }
 
-// Marks the finding as applying to only one reading. The collector, which alone sets severities,
-// then makes it a warning.
+// Lowers a finding to a warning, because it applies only with -config.expand-env or only without.
+// Severities are set by the collector alone, so this adds the evidence and lets the collector act.
 void lower_to_conditional_warning(Finding& finding, const FindingCollector& collector) {
   finding.evidence.add(Evidence::one_reading);
   collector.weigh(finding);
@@ -65,24 +65,25 @@ void drop_automatic_fix(Diagnostic& problem) {
   problem.edits.clear();
 }
 
-// Prefixes the message of each finding with a `condition` such as "with -config.expand-env: ". The
-// findings are those that only one reading has. They become warnings, because Tempo may run the
-// other way.
+// Prefixes each finding's message with a `condition` such as "with -config.expand-env: ". The
+// findings apply only under that condition. They become warnings, because Tempo may run with the
+// opposite setting.
 void make_conditional(const std::vector<Finding*>& findings, std::string_view condition,
                       Mode other_error_mode, const FindingCollector& collector) {
   for (auto* finding : findings) {
     Diagnostic& problem = finding->what;
     problem.message.insert(0, condition);
     drop_automatic_fix(problem);
-    // An error stays an error if the other reading has its own error, in a mode at least as strict.
+    // An error stays an error if the opposite setting also gives an error, in a mode at least as
+    // strict.
     const bool fails_both_ways =
         problem.severity == Severity::error && finding->mode <= other_error_mode;
     if (!fails_both_ways) lower_to_conditional_warning(*finding, collector);
   }
 }
 
-// Merges the results of whether Tempo loads and runs the files. A result is kept only if both
-// readings agree.
+// Merges the answers to whether Tempo loads and runs the files. An answer is kept only if it is the
+// same with and without variable expansion.
 void join_verdicts(Decision& joint, const Decision& other) {
   joint.tempo_accepts = tempo::agreed_answer(joint.tempo_accepts, other.tempo_accepts);
   joint.tempo_runs = tempo::agreed_answer(joint.tempo_runs, other.tempo_runs);
@@ -96,8 +97,8 @@ void join_verdicts(Decision& joint, const Decision& other) {
 }
 
 // Returns whether the finding applies whether or not Tempo expands variables. That is true of lost
-// traces, retentions inherited from tempo.yaml, and findings that depend on the neighbour. Only the
-// expanded reading checks for these.
+// traces, retentions inherited from tempo.yaml, and findings that depend on a fetched ConfigMap.
+// These are searched for only once, in the pass that expands variables.
 bool is_independent_of_expansion(const Finding& finding) {
   return is_about_loss(finding.what) || finding.evidence.has(Evidence::inherited) ||
          finding.evidence.has(Evidence::fetched_file);
@@ -123,9 +124,10 @@ bool contains_an_error(const Decision& decision) {
   });
 }
 
-// Discards the counts of unlisted findings that may be wrong for the other reading. Findings beyond
-// the cap cannot be compared individually, and an error may occur in only one reading. So a count
-// is kept only if the other reading has the same count, or has none and this one has no errors.
+// Removes counts such as "and 12 more findings" that may depend on variable expansion. Findings
+// that were only counted cannot be matched individually with those of the `other` pass. A count is
+// kept in two cases: the other pass has the same count, or it has no count and this count includes
+// no errors.
 void discard_differing_counts(Decision& reading, const Decision& other) {
   for (Finding& summary : reading.findings) {
     if (!summary.omitted) continue;
@@ -148,8 +150,8 @@ Decision join_readings(Decision literal, Decision expanded, const FindingCollect
   make_conditional(only_expanded, "with -config.expand-env: ", literal_error_mode, collector);
   make_conditional(only_literal, "without -config.expand-env: ", expanded_error_mode, collector);
 
-  // The expanded reading's findings go first. A denial lists only the first few errors, and the
-  // literal reading may fill that list with one error for each ${VARIABLE}.
+  // List the findings that occur only with expanded variables first. A denial shows only the first
+  // few errors, and the pass without expansion may have one error for each ${VARIABLE}.
   std::vector<Finding> findings;
   findings.reserve(only_expanded.size() + literal.findings.size());
   for (auto* finding : only_expanded) findings.push_back(std::move(*finding));
@@ -157,20 +159,21 @@ Decision join_readings(Decision literal, Decision expanded, const FindingCollect
 
   Decision joint = std::move(literal);
   joint.findings = std::move(findings);
-  // The audit record lists the tenants' changes from the reading in which Tempo can run the file.
+  // For the audit record, take the tenants' changes from the pass with the milder errors, because
+  // Tempo can probably run the file that way.
   if (literal_error_mode > expanded_error_mode) {
     joint.changes = std::move(expanded.changes);
     joint.lacks_changes = expanded.lacks_changes;
   }
-  // Adding up the suppressed findings would count those in both readings twice, so the longer list
-  // is used.
+  // Keep the longer list of suppressed findings. Joining both lists would count most findings
+  // twice.
   if (expanded.suppressed_count > joint.suppressed_count) {
     joint.suppressed = std::move(expanded.suppressed);
     joint.suppressed_count = expanded.suppressed_count;
   }
   expanded.excused.old -= std::min(expanded.excused.old, joint.excused.old);
   append_excuses(std::move(expanded.excused), joint.excused);
-  // Each rule that selected the object in either reading is listed once.
+  // List each rule once, whether it selected the object with or without variable expansion.
   for (const RuleHit& hit : expanded.rules)
     if (std::ranges::count(joint.rules, hit.rule, &RuleHit::rule) == 0) joint.rules.push_back(hit);
   join_verdicts(joint, expanded);
@@ -182,9 +185,9 @@ Decision join_readings(Decision literal, Decision expanded, const FindingCollect
 Decision for_either_reading(Decision literal, Decision expanded, Search search,
                             const FindingCollector& collector) {
   Decision unconditional = take_unconditional_findings(expanded);
-  // The search for findings is cut short when the request has used up its work budget. The expanded
-  // reading runs second, so it may then lack an error only because it never got that far. Joining
-  // the readings would wrongly lower that error to a warning.
+  // If the work budget ran out, keep the errors found without expansion. The pass with expansion
+  // runs second, and may lack an error only because it stopped early. Merging the two would then
+  // wrongly lower that error to a warning.
   const bool keeps_literal_errors = search == Search::cut_short && contains_an_error(literal);
   Decision result = keeps_literal_errors
                         ? std::move(literal)

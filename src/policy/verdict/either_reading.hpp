@@ -11,7 +11,8 @@ namespace tempo_admission::policy {
 // The search for findings is cut short if the request uses up its budget of work.
 enum class Search : bool { complete, cut_short };
 
-// Returns the findings of both readings, so that a file passes if it is valid in either reading.
+// Merges the results of checking the files without (`literal`) and with (`expanded`) variable
+// expansion, so that a file passes if it is valid in either reading.
 //
 // A finding that both readings have is kept as it is. So is a finding about lost traces or an
 // inherited retention, which does not depend on the flag.
@@ -19,8 +20,8 @@ enum class Search : bool { complete, cut_short };
 // Any other finding gets a prefix such as "with -config.expand-env: ", and loses its automatic fix.
 // It becomes a warning, unless each reading has a different error, so that Tempo fails both ways.
 //
-// A search that was cut short cannot show that the expanded file is valid. The errors of the
-// literal reading then stay errors.
+// If `search` is `cut_short`, the expanded files were not fully checked and may be invalid too. The
+// errors in `literal` then stay errors.
 //
 // `collector` applies the policy to findings, and is used here to turn them into warnings.
 [[nodiscard]] Decision for_either_reading(Decision literal, Decision expanded, Search search,

@@ -19,7 +19,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// These limits bound the work for any input. Tempo itself refuses a longer tenant name.
+// These maximums bound the work for any input. No valid tenant name is longer than
+// `max_excused_name_bytes`.
 constexpr std::size_t max_excused_violations = 5000;
 constexpr std::size_t max_excused_name_bytes = 256;
 
@@ -66,8 +67,9 @@ void redact_tenant_names(const kube::AdmissionRequest& request, Excused& excused
   }
 }
 
-// Returns whether the record may be incomplete, because some findings were only counted. The review
-// of an operator resource, in particular, receives only the listed findings of its files.
+// Returns whether the list of tolerated violations may be incomplete, because some findings were
+// only counted and not listed. For an operator resource, only the listed findings of its files are
+// known.
 bool may_lack_violations(const kube::AdmissionRequest& request, const Decision& decision) {
   const bool has_only_listed_findings = !request.kind.group.empty();
   return (has_only_listed_findings && decision.suppressed_count > decision.suppressed.size()) ||
@@ -130,8 +132,8 @@ void append_excuses(Excused part, Excused& excused) {
 
 Excused excuses_of(const Question& question, const Decision& decision) {
   if (decision.is_of_exempt_user) return collect_exempt_user_changes(decision);
-  // Nothing is recorded for a preflight copy, which Tempo never reads, or for a Service in the
-  // mutating phase, which a later webhook may still repair.
+  // Record nothing for a preflight copy: a Helm hook creates it as a trial, and Tempo never reads
+  // it. Also skip a Service in the mutating phase, which a later webhook may still repair.
   const bool is_before_patch =
       question.phase == kube::Phase::mutate && question.request.is_core("Service");
   if (!decision.allowed || decision.is_of_copy || is_before_patch) return {};

@@ -32,10 +32,10 @@ enum class Outcome : std::uint8_t {
   unenforced  // The finding keeps its severity, but its mode is at most warn.
 };
 
-// A row has the outcomes of one kind of evidence in four situations. A policy is "strict" if it
-// sets strictUpdates: the state after each write must then be valid, even if the next write may
-// repair it. A dry run is often treated more mildly than a real write, because the other objects of
-// the same change have not been stored.
+// One row of `evidence_table`: how one fact about a finding changes its severity, in four
+// situations. A policy is "strict" if it sets `strictUpdates`, which demands a valid state after
+// each write, even if the next write may repair it. A dry run is often treated more mildly than a
+// real write, because the other objects of the same change have not been stored.
 struct EvidenceRow {
   Evidence evidence;
   Outcome lenient, lenient_dry_run, strict, strict_dry_run;
@@ -59,10 +59,10 @@ constexpr auto evidence_table = [] {
       {Evidence::workload,          unchanged,   warns,       unchanged,   warns},
       // A retention was worked out with the help of a file in another stored ConfigMap.
       {Evidence::fetched_file,      unchanged,   warns,       unchanged,   warns},
-      // A loss of traces shows only with the "neighbour": the ConfigMap with Tempo's other file.
-      // The neighbour may change next, so by default only a strict policy's real write is refused.
+      // A loss of traces shows only together with Tempo's other file, in another ConfigMap.
+      // That file may change next, so by default only a strict policy's real write is refused.
       {Evidence::neighbour,         may_lower,   may_lower,   unchanged,   warns},
-      // The write may lose traces, and the neighbour that could show this was not read.
+      // The write may lose traces, and the other ConfigMap that could show this was not read.
       {Evidence::unread_neighbour,  unchanged,   unchanged,   may_raise,   unchanged},
       // The write may lose traces in a way that cannot be verified, such as a new storage endpoint.
       {Evidence::certain_if_strict, unchanged,   unchanged,   may_raise,   may_raise},
@@ -77,7 +77,7 @@ constexpr auto evidence_table = [] {
       in_all_situations(Evidence::old, old),
       // The problem, such as a nearly full ConfigMap, gets no worse. An error counts as old.
       in_all_situations(Evidence::no_worse, old_if_error),
-      // The write edits a tenant without fixing its problem. Only a warning counts as old.
+      // The write edits a tenant without fixing its old problem. An error stays an error.
       in_all_situations(Evidence::kept_by_edit, old_if_warning),
       // The write only improves the affected tenant, so the remaining problem is a warning.
       in_all_situations(Evidence::improved, warns),
@@ -155,9 +155,10 @@ void lower_to_old_warning(const Model& model, Finding& finding) {
   problem.severity = Severity::warning;
 }
 
-// Returns whether the finding is a violation, which needs an excuse if the write passes. That is a
-// finding that the catalog, the policy or the evidence (`is_raised`) makes an error, or a default
-// that exceeds a limit. Advice counts only if it is about a requirement of the policy.
+// Returns whether the finding is a violation, so that the audit record must explain why the write
+// passes. A violation is a finding that is an error by default, by the policy, or by its evidence
+// (`is_raised`). A Tempo default that exceeds a policy limit is a violation too. A finding marked
+// as `advice` counts only if it is about a requirement of the policy.
 bool is_violation(const Model& model, const Finding& finding, bool is_raised) {
   const Diagnostic& problem = finding.what;
   if (finding.evidence.has(Evidence::advice) && !problem.from_policy) return false;
@@ -165,8 +166,9 @@ bool is_violation(const Model& model, const Finding& finding, bool is_raised) {
          problem.code == code::configmap_defaults_above_limit.code;
 }
 
-// Returns why a violation is only a warning. Any lowering evidence that is not listed here gives
-// `uncertain` or `dry_run`, so a new row of the table cannot leave a violation without an excuse.
+// Returns why a violation is only a warning. The last two results, `uncertain` and `dry_run`, cover
+// all remaining evidence. So a new row in `evidence_table` cannot leave a violation without a
+// reason.
 Excuse excuse_for_warning(EvidenceSet evidence, Enforcement enforcement, const Model& model) {
   if (evidence.has(Evidence::old) || evidence.has(Evidence::old_annotation)) return Excuse::ratchet;
   if (evidence.has(Evidence::undo)) return Excuse::undo;
@@ -252,12 +254,14 @@ Severity FindingCollector::severity_of(const Diagnostic& problem, EvidenceSet ev
   return severity_in_policy(model_, problem, default_severity);
 }
 
-// If a file has very many problems, the later ones are "unlisted", without a message or evidence.
+// An `UnlistedFinding` is one of a file's very many problems that got no message. It has no
+// evidence either, so only the policy affects its severity.
 Severity FindingCollector::severity_of(const tempo::UnlistedFinding& problem) const {
   return severity_in_policy(model_, problem, problem.severity);
 }
 
-// Sets the finding's final severity and mode, marks an old problem, and records the excuse.
+// Sets the finding's final severity and mode, and marks a problem that the stored object has too.
+// If a violation ends as a warning, records the reason in `finding.excuse`.
 void FindingCollector::weigh(Finding& finding) const {
   Diagnostic& problem = finding.what;
   const Outcomes outcomes(finding.evidence, model_, write_);
@@ -315,8 +319,8 @@ bool FindingCollector::is_error_for(const FindingInfo& info, std::string_view te
          find_suppression(model_.suppressions, info.code, concern, now_) == nullptr;
 }
 
-// If the policy suppresses the finding about the name `defaults`, the tenant is real, and its
-// warnings are needed.
+// If the policy suppresses the finding about a tenant named `defaults`, the user really wants that
+// tenant, and so needs its warnings.
 bool FindingCollector::follows_from_name(const Diagnostic& problem) const {
   if (problem.tenant_name != "defaults" || is_error_in_policy(model_, problem)) return false;
   const bool concerns_spans = problem.code == code::overrides_no_rate_limit.code ||

@@ -29,8 +29,9 @@ namespace {
 // Selects the objects that match any of its globs for labels, names or namespaces.
 class CoarseSelection {
  public:
-  // Adds the objects that one rule selects. Each such object meets all requirements of the rule, so
-  // testing one requirement is enough. The branches try the most distinctive requirement first.
+  // Adds the objects that one rule selects, and possibly more. To keep the condition short, only
+  // one of the rule's requirements is tested, which all its objects meet. The branches try the most
+  // distinctive requirement first.
   void add(const Selection& selection) {
     const auto required_label = std::ranges::find_if(selection.labels, [](const auto& requirement) {
       return requirement.op == kube::SelectorOperator::in ||
@@ -133,7 +134,8 @@ MatchCondition merged_condition(const std::vector<RuleNeeds>& rules) {
 // webhook checks them as well.
 bool merged_condition_sends(std::string_view registered_expression, const RuleNeeds& rule) {
   const std::vector<std::string_view> registered = split_alternatives(registered_expression);
-  // An alternative includes the needed test if it is the same test, with the same or more globs.
+  // The needed test is covered if one alternative of the registered condition is the same test,
+  // with the same or more globs.
   const auto is_registered = [&](const std::string& needed) {
     return std::ranges::any_of(registered, [&](std::string_view alternative) {
       return includes_expression(alternative, needed);
@@ -146,9 +148,9 @@ bool merged_condition_sends(std::string_view registered_expression, const RuleNe
   if (std::ranges::all_of(selected.alternatives(resource_selected_by(rule)), is_registered))
     return true;
 
-  // The cluster may still have a condition from an earlier version of this program. That version
-  // translated each validating webhook into one alternative. The rule may have had a separate
-  // validating webhook, or have shared a wider webhook with other rules.
+  // Also accept a condition that an earlier version of this program registered. That version wrote
+  // one alternative for each validating webhook. The rule's validating webhook may have been its
+  // own, or shared with other rules.
   const Webhook& own_webhook = rule.exact;
   const Webhook& shared_webhook = rule.sent_by;
   return is_registered(as_expression(own_webhook)) || is_registered(as_expression(shared_webhook));

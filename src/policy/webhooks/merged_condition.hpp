@@ -23,9 +23,9 @@ inline constexpr const char* merged_condition_name = "is-selected";
 // the same resource.
 [[nodiscard]] MatchCondition merged_condition(const std::vector<RuleNeeds>& rules);
 
-// A user can edit the policy and forget to update the webhook in the cluster. A new rule may then
-// never see its objects. Returns whether the merged condition in the cluster,
-// `registered_expression`, sends every object that the rule selects.
+// Returns whether `registered_expression`, the mutating webhook's match condition in the cluster,
+// is true for every object that the rule selects. It may not be if a user has edited the policy
+// without updating the webhook configuration.
 //
 // The rule must be for Services. Other rules need no such test, because a validating webhook is
 // enough to enforce them.

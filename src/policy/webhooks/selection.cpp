@@ -105,7 +105,8 @@ Selection narrowed(Selection selection, const ObjectFilter& filter) {
   // from one of Tempo's own charts is selected even without that label. Such objects need a second
   // webhook, so the selection remembers the label's requirement and Tempo's charts.
   if (filter.asks_for_tempo) {
-    // The filter keeps this requirement last. Its values are sorted to equal its copy in `labels`.
+    // The requirement for app.kubernetes.io/name is the filter's last. Sort its values, so that it
+    // compares equal to its copy in `labels`.
     const SelectorRequirement& name_requirement = filter.selector.requirements.back();
     selection.name_requirement = sorted_requirements({name_requirement}).front();
   }
@@ -128,8 +129,8 @@ kube::LabelSelector judged_namespaces(const Model& model) {
 }
 
 Webhook webhook_for(const Model& model, const Selection& selection) {
-  // The form has the constants for this kind of rule: the resource, such as "configmaps", and a
-  // name for the match condition on data keys.
+  // `form` has the constants for this kind of rule: the resource, such as "configmaps", and a name
+  // for the match condition on data keys.
   const auto& form = *selection.form;
   Webhook webhook{.name = selection.webhook,
                   .resource = form.resource,
@@ -148,8 +149,8 @@ Webhook webhook_for(const Model& model, const Selection& selection) {
   return webhook;
 }
 
-// Turns a webhook for the objects with the name label into a webhook for the objects without it.
-// The webhook's object selector must contain `name_requirement`, whose In becomes NotIn.
+// Turns a webhook for the objects with app.kubernetes.io/name=tempo into one for the objects
+// without that label. In the object selector, `name_requirement` changes from In to NotIn.
 Webhook without_the_name_label(Webhook webhook, const SelectorRequirement& name_requirement) {
   std::vector<SelectorRequirement>& requirements = webhook.objects.requirements;
   std::ranges::find(requirements, name_requirement)->op = SelectorOperator::not_in;
@@ -157,9 +158,9 @@ Webhook without_the_name_label(Webhook webhook, const SelectorRequirement& name_
   return webhook;
 }
 
-// Returns a rule's second webhook, for objects that lack the name label but come from one of
-// Tempo's `charts`. The first webhook cannot send these objects too, because a selector has no
-// "or".
+// Returns a rule's second webhook, for objects that come from one of Tempo's `charts` but lack
+// app.kubernetes.io/name=tempo. The first webhook cannot send these objects too, because a selector
+// has no "or".
 Webhook by_chart(Webhook webhook, const SelectorRequirement& name_requirement,
                  const std::vector<kube::ChartRange>& charts) {
   webhook.name = by_chart_name(webhook.name);

@@ -36,10 +36,10 @@ struct Selection {
   // If this is true, the webhook gets `failurePolicy: Fail` when the user asks for --fail-closed.
   bool may_fail_closed = false;
 
-  // If the rule is for Tempo's objects, this is a copy of the requirement in `labels` for the "name
-  // label", app.kubernetes.io/name=tempo.
+  // If the rule is for Tempo's objects, this is a copy of the entry in `labels` that requires
+  // app.kubernetes.io/name=tempo.
   std::optional<kube::SelectorRequirement> name_requirement = {};
-  // An object from one of these charts counts as Tempo's even without the name label.
+  // An object from one of these charts counts as Tempo's even without app.kubernetes.io/name=tempo.
   std::vector<kube::ChartRange> tempo_charts = {};
 };
 
@@ -63,13 +63,14 @@ struct Selection {
 // nothing, for example because all selected namespaces are exempt.
 [[nodiscard]] Webhook webhook_for(const Model& model, const Selection& selection);
 
-// Returns the same webhook for the objects that lack the name label. The webhook's object selector
-// must contain `name_requirement`, which is negated.
+// Returns a copy of the webhook for the objects that lack app.kubernetes.io/name=tempo. It negates
+// `name_requirement`, which the webhook's object selector must contain.
 [[nodiscard]] Webhook without_the_name_label(Webhook webhook,
                                              const kube::SelectorRequirement& name_requirement);
 
-// Returns a second webhook, for the objects that lack the name label but come from one of Tempo's
-// `charts`. One webhook cannot select both kinds of object, because a selector has no "or".
+// Returns a second webhook, for the objects that come from one of Tempo's `charts` but lack
+// app.kubernetes.io/name=tempo. One webhook cannot select both these and the labelled objects,
+// because a selector has no "or".
 [[nodiscard]] Webhook by_chart(Webhook webhook, const kube::SelectorRequirement& name_requirement,
                                const std::vector<kube::ChartRange>& charts);
 // Returns the name that by_chart() gives to the second webhook: "config.tempo-admission.io" becomes

@@ -19,8 +19,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Points to one list of a selection. Selections that differ only in that list have the same
-// `group_key`.
+// Points to one list in a rule's `Selection`: its namespaces, its names, or the values of a label.
+// Selections that differ only in that list have the same `group_key`, and can share a webhook.
 struct VaryingList {
   std::vector<std::string>* items;
   std::string group_key;
@@ -38,8 +38,8 @@ std::string serialize_selection(const Selection& selection) {
       "\n");
 }
 
-// Returns the lists in which this selection may differ from others in its group, with the preferred
-// list first. The results point into the selection.
+// Returns the lists, such as the namespaces, that could be merged with those of other rules to
+// share a webhook. The preferred list comes first. The results point into `selection`.
 std::vector<VaryingList> find_varying_lists(Selection& selection) {
   std::vector<VaryingList> lists;
   const auto add = [&](std::vector<std::string>& items, const std::string& kind) {
@@ -53,7 +53,8 @@ std::vector<VaryingList> find_varying_lists(Selection& selection) {
   // namespace selector to a costlier match condition.
   add(selection.namespaces, are_plain_namespaces(selection.namespaces) ? "namespaces" : "globs");
   add(selection.names, "names");
-  // `name_requirement` is the label that identifies Tempo. It must be the same in a whole group.
+  // Never merge the values of `name_requirement`, the label that identifies Tempo. All rules that
+  // share a webhook must agree on it.
   for (kube::SelectorRequirement& label : selection.labels)
     if (label.op == kube::SelectorOperator::in && label != selection.name_requirement)
       add(label.values, "label");
@@ -68,8 +69,9 @@ struct Group {
   std::vector<std::string> webhooks = {};   // The names of the members' own webhooks.
 };
 
-// Groups the selections. A selection has one group key for each of its lists, and takes the first
-// key that occurs at least `min_sharing_rules` times. Without such a key, it joins no group.
+// Groups the selections that can share a webhook. A selection could join one group for each of its
+// lists, such as its namespaces. It joins the first with at least `min_sharing_rules` candidates,
+// or else none.
 std::vector<Group> group_selections(std::vector<Selection>& selections) {
   std::map<std::string, std::size_t> count_by_key;
   for (Selection& selection : selections)

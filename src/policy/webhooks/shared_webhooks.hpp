@@ -11,8 +11,8 @@
 
 namespace tempo_admission::policy {
 
-// Sharing starts at this many similar rules. With fewer, each rule keeps its own webhook, because a
-// refusal shows the webhook's name to the user.
+// Rules share a webhook only if at least this many are similar. Separate webhooks are otherwise
+// better, because a refusal shows the user the webhook's name, which identifies the rule.
 inline constexpr std::size_t min_sharing_rules = 5;
 
 // Merges similar selections, so that their rules can share a webhook. Selections are similar if
