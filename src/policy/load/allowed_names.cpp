@@ -57,8 +57,9 @@ std::string example_tenant(const ValueTemplate& name_template, const std::string
   return name.substr(0, max_tenant_bytes);
 }
 
-// Returns a namespace other than `owner` in which the template allows the tenant. A template puts
-// the namespace into the tenant's name, so the candidates are the substrings of that name.
+// Looks for a second namespace, other than `owner`, that may also write this tenant under
+// `name_template`. The template puts the namespace into the tenant's name, so each substring of
+// that name is tried as a namespace.
 std::optional<std::string> find_other_owner(const std::string& tenant, const std::string& owner,
                                             const ValueTemplate& name_template) {
   for (std::size_t size = tenant.size(); size > 0; --size)
@@ -86,8 +87,8 @@ std::optional<SharedTenant> find_shared_tenant(const ValueTemplate& name_templat
                                                const ValueTemplate& other_template) {
   // A glob without {{ namespace }} does not assign its tenants to a particular namespace.
   if (other_template.literal()) return std::nullopt;
-  // Two sample namespaces are tried: "web", and a name that fits `other_template`, such as
-  // "web-dev".
+  // Instead of trying all namespaces, tries two samples as the first owner: "web", and a name that
+  // itself matches `other_template`, such as "web-dev" for "{{ namespace }}-dev".
   for (const std::string& owner : {std::string("web"), example_tenant(other_template, "web")}) {
     if (!has_dns_label_form(owner)) continue;
     const std::string tenant = example_tenant(name_template, owner);
@@ -125,13 +126,14 @@ void read_allowed_names(const Section& tenant_ids, TenantNameRules& names) {
   if (!is_sequence || std::ranges::none_of(read_list(*allow), has_template))
     return tenant_ids.read_restriction("allow", "allows every name", names.allow, read_name_globs,
                                        NameOf::tenant);
-  // `allow_by_namespace` keeps the templates. `allow` gets the same globs with "*" for the
-  // namespace.
+  // Each template is stored twice: unchanged in `allow_by_namespace`, and in `allow` as a plain
+  // glob in which "*" replaces {{ namespace }}.
   for (const Location& item : read_list(*allow)) {
     names.allow_by_namespace.push_back(read_name_template(item));
     names.allow.push_back(with_namespace(names.allow_by_namespace.back(), "*"));
   }
-  // The entry "*" applies to the tenants of all namespaces, so no namespace may write it.
+  // Tempo applies the wildcard tenant "*" to unlisted tenants of all namespaces, so no single
+  // namespace may configure it.
   names.wildcard = WildcardTenant::forbidden;
   warn_of_shared_tenants(*allow, names.allow_by_namespace);
 }

@@ -35,9 +35,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A PolicyTree is an editable YAML node. Its member `from` indicates whether the node has a
-// position in the user's file. An error in a node without a position is reported at the node's
-// parent.
+// These aliases say whether a YAML node (PolicyTree) has a position in the user's file. An error in
+// a node without a position is reported at the node's parent.
 constexpr PolicyTree::From with_positions = PolicyTree::From::file;
 constexpr PolicyTree::From without_positions = PolicyTree::From::preset;
 
@@ -66,8 +65,8 @@ yaml::Node rendered_boolean(std::string_view key, bool is_true) {
 PolicyTree to_helm_tree(const yaml::Value& value, const yaml::Node& key, PolicyTree::From from) {
   PolicyTree tree{.key = key, .value = value.source, .from = from, .children = {}};
   if (const bool* is_true = std::get_if<bool>(&value.scalar)) {
-    // A constant replaces the user's word. The constant has no position in the user's file, so the
-    // position of the replaced word is kept separately.
+    // Replaces the user's spelling, such as `yes`, by a built-in node, such as `true`. That node is
+    // not in the user's file, so the position of the original spelling is saved for errors.
     tree.value = rendered_boolean(tree.name(), *is_true);
     tree.from = without_positions;
     if (from == with_positions) tree.replaced_word_at = (key ? key : value.source).written_at();
@@ -94,8 +93,8 @@ const yaml::Value* find_at_path(const yaml::Value& root, std::initializer_list<c
   return value;
 }
 
-// Returns the chart values in a values file, a Flux HelmRelease or an Argo CD Application.
-// Returns null unless they have the mapping `policy`.
+// Finds the Helm values in a values file, a Flux HelmRelease or an Argo CD Application. Only values
+// with a mapping named `policy` count. Returns null if there are none.
 const yaml::Value* find_chart_values(const yaml::Value& root) {
   std::vector candidates{&root, find_at_path(root, {"spec", "values"}),
                          find_at_path(root, {"spec", "source", "helm", "valuesObject"})};
@@ -144,7 +143,7 @@ void read_chart_mode(const yaml::Value& chart_values, PolicyOfValues& rendered) 
                    "write enforce, warn, audit or off", "mode"));
 }
 
-// Returns `readConfigMaps.enabled`, or nullopt unless the user set it to a boolean.
+// Returns the boolean `readConfigMaps.enabled`, or nullopt if it is missing or has another type.
 std::optional<bool> read_config_maps_setting(const yaml::Value& chart_values) {
   const yaml::Value* section = find_member(chart_values, "readConfigMaps");
   const yaml::Value* enabled = section == nullptr ? nullptr : find_member(*section, "enabled");
@@ -152,7 +151,8 @@ std::optional<bool> read_config_maps_setting(const yaml::Value& chart_values) {
   return is_enabled == nullptr ? std::nullopt : std::optional(*is_enabled);
 }
 
-// Returns the names of the webhook's selectors for which the values set a requirement.
+// Returns which of the webhook's `namespaceSelector` and `objectSelector` are non-empty in the
+// values.
 std::vector<std::string> list_configured_selectors(const yaml::Value& chart_values) {
   const auto has_requirements = [](const yaml::Member& member) {
     return !member.value.members.empty() || !member.value.items.empty();
@@ -194,8 +194,9 @@ Result<void, Diagnostic> add_policy_value(const PolicyTree& value, PolicyTree& p
     policy.children.push_back(value);
     return {};
   }
-  // The chart treats its value `ownersConfirm` as a default, which `policy.inline` may override.
-  // Any other key that is in both places must be equal, apart from layout and the order of keys.
+  // The key is set both as a Helm value and in `policy.inline`. The two must be equal, apart from
+  // layout and key order. Only `ownersConfirm` may differ, because that Helm value is just a
+  // default.
   if (value.name() != "ownersConfirm" && sorted_text(value) != sorted_text(*existing))
     return bad_chart_value(value, "differs from that key in policy.inline; remove one of them");
   return {};
@@ -205,11 +206,12 @@ Result<void, Diagnostic> add_policy_value(const PolicyTree& value, PolicyTree& p
 Result<void, Diagnostic> add_policy_values(const PolicyTree& policy_values, PolicyTree& policy) {
   for (const PolicyTree& value : policy_values.children) {
     if (!has_content(&value)) continue;
-    // These values instruct the chart, and are not keys of a policy file.
+    // These values tell the chart how to build the policy. They are not keys of a policy file.
     if (is_one_of(value.name(), {"preset", "inline", "valuesSecret", "refuseLosses"})) continue;
     if (auto added = add_policy_value(value, policy); !added) return added;
   }
-  // `refuseLosses` is short for two settings: `lossMode: enforce`, and lost traces as an error.
+  // `refuseLosses` is shorthand for `lossMode: enforce` plus `severity: {change/loses-traces:
+  // error}`.
   if (const PolicyTree* value = policy_values.find("refuseLosses");
       has_content(value) && !merge_settings(chart_constant("refuseLosses"), policy))
     return bad_chart_value(
@@ -221,8 +223,8 @@ Result<void, Diagnostic> add_policy_values(const PolicyTree& policy_values, Poli
   return {};
 }
 
-// Adds the policy values to a policy that only extends `policy.preset`. The result is written out
-// as one YAML text, a FlatPolicy, whose positions map back to the values file.
+// Builds the policy from the preset named in `policy.preset`, plus the other Helm values below
+// `policy`. Positions in the result map back to the values file.
 Result<PolicyOfValues, Diagnostic> policy_from_preset(const PolicyTree& policy_values,
                                                       const yaml::Limits& limits) {
   PolicyTree policy = chart_constant("head");
@@ -234,8 +236,8 @@ Result<PolicyOfValues, Diagnostic> policy_from_preset(const PolicyTree& policy_v
   });
 }
 
-// Adds the policy values to the policy file in `policy.inline`. The positions of the result count
-// from the start of that inline text.
+// Builds the policy from the YAML string in `policy.inline`, plus the other Helm values below
+// `policy`. Positions in the result count from the start of that string.
 Result<PolicyOfValues, Diagnostic> policy_from_inline(const PolicyTree& policy_values,
                                                       const yaml::Limits& limits) {
   const PolicyTree& inline_entry = *policy_values.find("inline");
@@ -258,8 +260,8 @@ Result<PolicyOfValues, Diagnostic> policy_from_inline_or_preset(const yaml::Valu
                                                                 const yaml::Limits& limits) {
   const PolicyTree tree = to_helm_tree(policy_values, yaml::Node(), with_positions);
   if (!has_content(tree.find("inline"))) return policy_from_preset(tree, limits);
-  // A position in the values file would be mistaken for a position in the inline text, so the
-  // policy values are read again without positions.
+  // Positions in an inline policy count from the start of its string, and must not be mixed with
+  // positions in the values file. So the Helm values are converted again, without positions.
   return policy_from_inline(to_helm_tree(policy_values, yaml::Node(), without_positions), limits);
 }
 
@@ -275,7 +277,8 @@ Result<PolicyOfValues, Diagnostic> render_policy_from_values(const yaml::Value& 
   return rendered;
 }
 
-// Helm merges two mappings by key. Any other value replaces the earlier one.
+// Merges `later` into `merged` as Helm does: mappings are merged by key, and any other value in
+// `later` replaces the value in `merged`.
 void merge_as_helm(const yaml::Value& later, yaml::Value& merged) {
   for (const yaml::Member& member : later.members) {
     const auto earlier = std::ranges::find(merged.members, member.key, &yaml::Member::key);
@@ -305,7 +308,7 @@ Result<yaml::Value, Diagnostic> extract_chart_values(const yaml::Node& root) {
 
 }  // namespace
 
-// Returns nullopt if the document has no policy values.
+// Returns nullopt if the document has no Helm values with a mapping named `policy`.
 std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(const yaml::Node& root,
                                                                    const yaml::Limits& limits) {
   const auto root_value = yaml::to_value(root);

@@ -22,8 +22,8 @@ namespace tempo_admission::policy {
 struct PolicyOfValues {
   // The rendered policy as YAML text, with a map from its positions back to the user's file.
   FlatPolicy flat;
-  // The value `policy.inline` may hold a whole policy file as a string. Positions in `flat` are
-  // then relative to that string, and adding this offset gives the line in the values file.
+  // Add this offset to a line number from `flat` to get the line in the values file. It is 0 unless
+  // the policy is a string in `policy.inline`, whose lines are counted from the string's start.
   std::uint32_t lines_before = 0;
   // Warnings about misplaced or invalid values, with their positions in the values file.
   Diagnostics warnings = {};
@@ -34,8 +34,8 @@ struct PolicyOfValues {
 // Renders the policy. `root` is a values file, a Flux HelmRelease or an Argo CD Application.
 // `limits` caps the size of the policy's YAML.
 //
-// Returns nullopt if the values have no mapping `policy`. Returns an error if the chart would not
-// render, or if the policy is kept elsewhere, in `policy.existingConfigMap`.
+// Returns nullopt if the values lack a mapping named `policy`. Returns an error if Helm would fail
+// to render the chart, or if `policy.existingConfigMap` points to a policy outside the values.
 [[nodiscard]] std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(
     const yaml::Node& root, const yaml::Limits& limits);
 

@@ -17,8 +17,9 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether `later` has the same field, tenants and namespaces as `limit`, and sets each
-// constraint (such as min or max) that `limit` sets. The constraints' values may differ.
+// Returns whether `later`, from a later values file, is a new version of the policy's `limit`. It
+// must have the same path, tenants and namespaces, and set each constraint (such as `min` or `max`)
+// that `limit` sets. The constraints' values may differ.
 bool is_superseded_by(const PolicyTree& limit, const PolicyTree& later) {
   const auto text_under = [](const PolicyTree& mapping, std::string_view key) {
     const PolicyTree* entry = mapping.find(key);
@@ -42,9 +43,9 @@ const PolicyTree* find_item(const PolicyTree* list, const auto& predicate) {
   return found == list->children.end() ? nullptr : &*found;
 }
 
-// Returns whether `later` still contains everything in `earlier`. Its lists may have more items.
-// The keys mode, until, reason and percent may differ, because the user has changed those on
-// purpose.
+// Returns whether `later` still contains everything in `earlier`. Lists in `later` may have more
+// items. The keys `mode`, `until`, `reason` and `percent` are not compared, because a difference
+// there is a deliberate edit and not a lost entry.
 bool is_covered_by(const PolicyTree& earlier, const PolicyTree& later) {
   if (earlier.is(yaml::NodeKind::sequence))
     return std::ranges::all_of(earlier.children, [&](const PolicyTree& item) {
@@ -58,9 +59,9 @@ bool is_covered_by(const PolicyTree& earlier, const PolicyTree& later) {
   });
 }
 
-// Compares a list of the earlier file with the list that replaces it, and warns about dropped
-// items. In each method, `later` is the counterpart of the first argument, or null if there is
-// none.
+// In Helm, a list in a later values file replaces the list in an earlier file. This class compares
+// the two lists, and warns about dropped items. In each method, the first argument comes from the
+// earlier file, and `later` is its counterpart in the later file, or null.
 class ReplacedListComparison {
  public:
   ReplacedListComparison(std::string path, Diagnostics& warnings)
@@ -77,8 +78,8 @@ class ReplacedListComparison {
   }
 
  private:
-  // `owner_suffix` locates a nested list in the warning, for example " in 'except' of rule
-  // 'overrides'".
+  // Warns about each item of `list` that is missing from `later`. For a nested list, `owner_suffix`
+  // tells the user where the list is, for example " in 'except' of rule 'overrides'".
   void compare_items(const PolicyTree& list, const PolicyTree* later,
                      const std::string& owner_suffix) {
     for (const PolicyTree& item : list.children)
@@ -86,10 +87,11 @@ class ReplacedListComparison {
         warn_of_dropped(item, "the entry " + flow_text(item) + owner_suffix);
   }
 
-  // Compares the lists at and below this entry of a rule or a limit.
+  // Warns about items that are dropped from any list nested in `entry`, which is one key of a rule
+  // or of a limit.
   void compare_inner_lists(const PolicyTree& entry, const PolicyTree* later,
                            const std::string& title) {
-    // A list under `forbidden` may be replaced by `true`, which forbids every value.
+    // Replacing the list of `forbidden` values by `true` drops nothing: it forbids every value.
     const bool has_become_scalar = later != nullptr && later->is(yaml::NodeKind::scalar);
     if (entry.is(yaml::NodeKind::sequence) && !has_become_scalar)
       compare_items(entry, later, " in " + in_quotes(entry.name()) + " of " + title);
@@ -136,8 +138,8 @@ class ReplacedListComparison {
   Diagnostics& warnings_;
 };
 
-// Helm merges mappings, so this function descends through them until it reaches the lists. `prefix`
-// is the path so far, and is empty or ends with a dot.
+// Walks down through nested mappings, which Helm merges, and checks each list for dropped items.
+// `prefix` is the path so far, such as "exempt.", or "" at the top.
 void compare_mappings(const PolicyTree& earlier, const PolicyTree* merged,
                       const std::string& prefix, Diagnostics& warnings) {
   for (const PolicyTree& entry : earlier.children) {

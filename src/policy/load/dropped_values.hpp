@@ -7,9 +7,9 @@
 
 namespace tempo_admission::policy {
 
-// Warns about each list item and each key of a rule that is in `earlier` but missing from `merged`.
-// Both trees hold the values below `policy`. A limit whose bound has merely changed does not count
-// as dropped.
+// Warns about list items and rule keys that are lost when Helm merges several values files.
+// `earlier` is the `policy` section of one file, and `merged` is that section after the merge. A
+// limit whose `min` or `max` has merely changed does not count as lost.
 void warn_of_dropped_values(const PolicyTree& earlier, const PolicyTree& merged,
                             Diagnostics& warnings);
 

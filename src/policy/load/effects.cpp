@@ -6,7 +6,7 @@
 // A Model is the loaded policy. Its service rules annotate Services. Its text rules (`texts`) check
 // a file in a ConfigMap, and may set limits on the file's fields.
 //
-// A "ceiling" caps a mode, and under_ceiling() returns the weaker of the two.
+// A "ceiling" is the strictest mode allowed. under_ceiling() lowers a mode to its ceiling.
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -42,7 +42,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// A row's action starts with a verb that depends on the mode: off, audit, warn or enforce.
+// The verb that starts a row of the summary, indexed by mode: `off`, `audit`, `warn`, `enforce`.
 using Verbs = std::array<std::string_view, mode_count>;
 constexpr Verbs refusal_verbs{"ignores", "records", "warns of", "refuses"};
 constexpr Verbs addition_verbs{"does not add", "records that it would add",
@@ -59,19 +59,19 @@ Globs star_if_empty(const Globs& globs) {
   return globs.empty() ? Globs{"*"} : globs;
 }
 
-// Describes how Tempo's defaults can violate the limit, as a phrase to append to the limit's path.
-// A minimum does not apply to the defaults.
+// Returns a phrase, such as " above the maximum", for how the tenant defaults in tempo.yaml can
+// violate the policy's limit. `min` is never mentioned, because it does not apply to the defaults.
 std::string describe_defaults_violation(const Limit& limit) {
   if (!limit.max) return " not as allowed";
   return limit.listed_values() == 0 ? " above the maximum" : " above the maximum or not as allowed";
 }
 
-// Some checks, such as the check for lost traces, run only where a TextRule reads Tempo's files. A
-// FileCoverage describes where that is, so that the check's row does not promise too much.
+// Describes where the policy's rules check one of Tempo's files. Checks such as the one for lost
+// traces run only there, and the policy's summary must not claim that they run everywhere.
 struct FileCoverage {
   Globs namespaces = every_namespace;
   bool is_partial = false;     // A rule may skip some updates even in these namespaces.
-  std::string only_file = {};  // If set, the row mentions that it applies only to this file.
+  std::string only_file = {};  // If set, the summary says that only this file is checked.
 
   [[nodiscard]] std::string row_suffix() const {
     const std::string in_file = only_file.empty() ? "" : ", in " + only_file;
@@ -81,8 +81,9 @@ struct FileCoverage {
   friend bool operator==(const FileCoverage&, const FileCoverage&) = default;
 };
 
-// Returns whether the filter may skip some updates within its namespaces. A selector usually has
-// one requirement, for Tempo's label, so it counts as narrower only if it has more.
+// Returns whether the filter may skip some updates even in the namespaces that it selects. The
+// usual selector has one requirement, for Tempo's label, so only further requirements count as
+// skipping.
 bool may_skip_updates(const ObjectFilter& filter) {
   return !filter.names.empty() || filter.chart || !filter.skip_when_label.empty() ||
          filter.selector.requirements.size() > 1 || !covers(filter, kube::Operation::update);
@@ -107,8 +108,8 @@ std::optional<FileCoverage> find_file_coverage(TextFormat format, const Model& m
   return FileCoverage{.namespaces = std::move(namespaces), .is_partial = !partly_checked.empty()};
 }
 
-// Tempo has two files: the tenants' overrides, and tempo.yaml. Returns a coverage for each checked
-// file, or a single coverage if both files are checked alike.
+// Returns where the policy checks each of Tempo's two files, the overrides file and tempo.yaml. An
+// unchecked file gets no entry. If both are checked in the same places, they share one entry.
 std::vector<FileCoverage> find_all_file_coverages(const Model& model) {
   auto overrides = find_file_coverage(TextFormat::overrides, model);
   auto config = find_file_coverage(TextFormat::config, model);
@@ -138,9 +139,9 @@ std::optional<Globs> intersect_globs(const Globs& outer, const Globs& inner) {
   return common.empty() ? std::nullopt : std::optional(std::move(common));
 }
 
-// Returns the ceilings that the policy's `namespaceModes` sets, as entries of one glob each. The
-// first match decides, so a glob that earlier globs cover is dropped. A last entry "*" leaves all
-// other namespaces uncapped.
+// Returns the strictest mode that `namespaceModes` allows in each namespace, as entries of one glob
+// each. The first match decides, so a glob that earlier globs cover is dropped. A final entry "*"
+// allows `enforce` in all remaining namespaces.
 std::vector<NamespaceMode> namespace_ceilings_of(const Model& model) {
   std::vector<NamespaceMode> ceilings;
   Globs earlier_globs;
@@ -154,12 +155,12 @@ std::vector<NamespaceMode> namespace_ceilings_of(const Model& model) {
   return ceilings;
 }
 
-// Maps each mode to the namespace names that its row shows. The strictest mode comes first.
+// Maps each mode to the namespaces that the summary lists for it. The strictest mode comes first.
 using NamespacesByMode = std::map<Mode, Globs, std::greater<>>;
 
-// Splits the namespaces that match `glob` by their effective mode, which is `mode` capped by
-// `ceilings`, and adds each part to `namespaces_by_mode`. If "*-dev" is capped at audit, a rule in
-// enforce is split like this:
+// Groups the namespaces that match `glob` by their effective mode, and adds them to
+// `namespaces_by_mode`. The effective mode is `mode`, lowered to the namespace's highest allowed
+// mode in `ceilings`. If "*-dev" allows at most `audit`, a rule in `enforce` is split like this:
 //
 //   glob       in audit              in enforce
 //   shop                             shop
@@ -168,7 +169,7 @@ using NamespacesByMode = std::map<Mode, Globs, std::greater<>>;
 void split_by_mode(const std::string& glob, Mode mode, const std::vector<NamespaceMode>& ceilings,
                    NamespacesByMode& namespaces_by_mode) {
   const Globs selected{glob};
-  std::string remainder = glob;  // Describes the namespaces that no ceiling has matched yet.
+  std::string remainder = glob;  // The summary's name for the namespaces that have no mode yet.
   for (const NamespaceMode& ceiling : ceilings) {
     if (!may_overlap(ceiling.namespaces, selected)) continue;
     Globs& parts = namespaces_by_mode[under_ceiling(mode, ceiling.mode)];
@@ -183,15 +184,16 @@ void split_by_mode(const std::string& glob, Mode mode, const std::vector<Namespa
   }
 }
 
-// The refusals of one limit that are weakened in the same way, and therefore share a row. A Refusal
-// is one kind of write that a rule would refuse, such as a value "above 50MB". The policy can
-// weaken a refusal, for example by suppressing its finding.
+// Several kinds of refused writes, such as "below 1MB" and "above 50MB", that share one row of the
+// summary. They share it because the policy weakens them in the same way, for example by
+// suppressing their findings.
 struct RefusalGroup {
   Weakening weakening;
   std::vector<std::string> descriptions;
 };
 
-// Collects the rows of one policy. A rule gets a row for each mode that it has in some namespace.
+// Builds the rows of a policy's summary. A rule gets one row for each mode that it has in some
+// namespace.
 class EffectList {
  public:
   EffectList(const Model& model, std::chrono::sys_seconds now)
@@ -199,7 +201,7 @@ class EffectList {
 
   std::vector<PolicyEffect> rows() && {
     for (const ServiceRule& rule : model_.services) add_service_rule_rows(rule);
-    // `rule_names` lists the rules for Services first, and then the text rules.
+    // `rule_names` lists the rules for Services first, and then the rules for files (`texts`).
     for (std::size_t i = 0; i < model_.texts.size(); ++i)
       add_text_rule_rows(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
     // The checks of retention and of lost traces belong to no rule.
@@ -224,7 +226,8 @@ class EffectList {
     return is_error(info) ? Mode::enforce : Mode::warn;
   }
 
-  // Adds one row for each mode that applies among the namespaces.
+  // Adds one row for each effective mode, because `namespaceModes` and exemptions can lower `mode`
+  // in some of the namespaces.
   void add_rows(const std::string& name, Mode mode, const Globs& namespaces, const Verbs& verbs,
                 const std::string& description) {
     NamespacesByMode namespaces_by_mode;
@@ -251,7 +254,8 @@ class EffectList {
     for (const auto* annotations : {&rule.annotations, &model_.common_annotations})
       for (const AnnotationRule& annotation : *annotations)
         if (!is_one_of(annotation.key, keys)) keys.push_back(annotation.key);
-    // A service rule always covers CREATE or UPDATE, so its operations never lower its mode.
+    // Only the explanation is needed, such as ", only on CREATE". A rule for Services always checks
+    // CREATE or UPDATE, so its `operations` cannot turn it off.
     const std::string operations_suffix =
         weakening_by_operations(write_operations, rule.filter).explanation;
     // Every selected Service is checked for mistakes in well-known annotations, such as those of
@@ -278,7 +282,8 @@ class EffectList {
   void add_text_rule_rows(const TextRule& rule, std::string_view section) {
     const std::string name = std::string(section) + '/' + rule.name;
     const Globs& namespaces = rule.filter.namespaces;
-    // A TextRule may cover only DELETE. It then never checks a new file, so its ceiling is off.
+    // If the rule's `operations` has only DELETE, the rule never checks a new file. `ceiling` is
+    // then `off`, and the row shows the rule as off.
     const auto [ceiling, operations_suffix] =
         weakening_by_operations(write_operations, rule.filter);
     add_rows(
@@ -294,8 +299,8 @@ class EffectList {
     add_refusal_rows(name, rule, refusals_of_changes(rule));
   }
 
-  // Tenants get default settings from tempo.yaml, so some limits on tenants also restrict those
-  // defaults. Adds the rows for such limits. Limits with the same mode and namespaces share a row.
+  // Adds rows for the policy's limits on tenants that also restrict the tenant defaults in
+  // tempo.yaml. Limits with the same mode and namespaces share a row.
   void add_rows_for_limited_defaults(const std::string& name, const TextRule& rule) {
     using ModeAndNamespaces = std::pair<Mode, Globs>;
     std::map<ModeAndNamespaces, std::vector<std::string>> fields_by_row;
@@ -303,7 +308,8 @@ class EffectList {
       // A limit restricts the defaults if it sets a max or a list of allowed values for all
       // tenants.
       if (!binds_defaults(limit)) continue;
-      // An exception adjusts another limit on the same field, so the field is listed already.
+      // An exception only adjusts a general limit on the same field, and that limit already lists
+      // the field.
       if (limit.is_exception) continue;
       const auto namespaces = intersect_globs(rule.filter.namespaces, limit.namespaces);
       const Mode mode = under_ceiling(limit.mode, rule.mode);
@@ -315,8 +321,9 @@ class EffectList {
       add_rows_for_default_fields(name, rule, row.first, row.second, fields);
   }
 
-  // The limits on `fields` apply in `limit_namespaces`, but they restrict the defaults only where a
-  // rule checks tempo.yaml.
+  // Adds the rows that say that the tenant defaults for `fields` are restricted. The defaults are
+  // in tempo.yaml, so they are restricted only in those `limit_namespaces` where a rule checks that
+  // file.
   void add_rows_for_default_fields(const std::string& name, const TextRule& rule, Mode mode,
                                    const Globs& limit_namespaces,
                                    const std::vector<std::string>& fields) {
@@ -325,8 +332,8 @@ class EffectList {
     const auto checked_namespaces =
         coverage ? intersect_globs(coverage->namespaces, limit_namespaces) : std::nullopt;
     const Globs namespaces = checked_namespaces.value_or(limit_namespaces);
-    // Unlike a violation by a tenant, a violation by the defaults is only a warning unless the
-    // policy makes it an error. weakening_of() does not take this default severity into account.
+    // Defaults that violate a limit only cause a warning, unless the policy raises that finding to
+    // an error. weakening_of() ignores a finding's built-in severity, so the mode is lowered here.
     const Mode ceiling = checked_namespaces ? ceiling_by_severity(violation) : Mode::off;
     const Weakening weakening =
         weakening_of({.finding = &violation, .what = "", .operations = write_operations},
@@ -338,8 +345,8 @@ class EffectList {
                  weakening.explanation);
   }
 
-  // Adds the rows of each refusal. The rule's filter and namespaces determine which suppressions
-  // can weaken a refusal.
+  // Adds the summary's rows for each kind of write that the rule refuses. A row also mentions the
+  // suppressions that apply in the rule's namespaces, and any operations that the rule skips.
   void add_refusal_rows(const std::string& name, const Rule& rule,
                         const std::vector<Refusal>& refusals) {
     const RefusalScope scope{.filter = &rule.filter, .namespaces = rule.filter.namespaces};
@@ -358,8 +365,8 @@ class EffectList {
       const Weakening weakening = weakening_of(refusal, scope, model_, now_);
       const bool is_like_previous = weakening == previous;
       previous = weakening;
-      // An implied refusal need not be listed after the previous one: a limit that refuses values
-      // "above 50MB" obviously also refuses the value for "no limit".
+      // Leaves out a refusal that follows from the previous one. For example, refusing values
+      // "above 50MB" implies refusing the value that Tempo reads as unlimited.
       if (is_like_previous && refusal.is_implied) continue;
       auto group = std::ranges::find(groups, weakening, &RefusalGroup::weakening);
       if (group == groups.end())
@@ -382,8 +389,8 @@ class EffectList {
                              .namespaces = checked_namespaces.value_or(limit.namespaces),
                              .tenants = limit.tenants,
                              .path = limit.path};
-    // The summary calls a limit with an end date an "exception". An expired limit is always off, so
-    // only the first verb is needed.
+    // The summary shows an expired limit as an exception that has ended. Such a limit is always in
+    // mode `off`, so only the verb for `off` is given.
     constexpr Verbs expired_verbs{"has ended: the exception for"};
     const std::size_t first_new_row = effects_.size();
     for (const auto& [weakening, descriptions] : group_by_weakening(refusals_of(limit), scope))
@@ -422,11 +429,12 @@ class EffectList {
   void add_rollout_rows(const std::string& name, const std::string& description) {
     const auto rule = std::ranges::find(model_.rollouts, name, &Rule::name);
     const Mode mode = rule == model_.rollouts.end() ? Mode::off : rule->mode;
-    // Without text rules, the summary shows the check for lost traces as off.
+    // Lost traces are detected only through the rules for files (`texts`), so without such rules
+    // the summary shows that check as `off`.
     const Mode loss_mode = model_.texts.empty() ? Mode::off : model_.loss_mode;
-    // An update of such an object can lose traces too. If this rule is in warn or enforce,
-    // `loss_mode` alone decides about the loss. If it is off or in audit, it caps `loss_mode`, and
-    // the row mentions that.
+    // Updating a workload or an operator resource can also lose traces. `loss_mode` normally
+    // decides what happens then. But if this rule is in `off` or `audit`, it lowers `loss_mode` to
+    // that mode, and the row must say so.
     const bool weakens_losses = (mode == Mode::off || mode == Mode::audit) && mode < loss_mode;
     add_rows("rollouts/" + name, mode, every_namespace, refusal_verbs,
              description + (weakens_losses ? ", and also its losses" : ""));

@@ -46,13 +46,13 @@ bool has_selection_criteria(const PolicyTree& rule) {
          (rule.find("names") != nullptr && has_key_or_keys(rule));
 }
 
-// Merges the file's nodes into the preset's, and reports changes that cannot take effect.
+// Merges the user's policy file into a preset, and reports settings that cannot take effect.
 class PresetMerger {
  public:
   explicit PresetMerger(LoadReport& report) : report_(report) {}
 
-  // Merges `from_file` into `inherited`. `parent` is the key of the mapping that has both entries,
-  // and `depth` is 1 for a key at the top of the policy.
+  // Merges the user's entry `from_file` into the preset's entry `inherited`. `parent` is the key of
+  // the enclosing mapping, and `depth` is 1 for a key at the top of the policy.
   void merge(PolicyTree& inherited, PolicyTree from_file, std::string_view parent, int depth) {
     const bool has_rules = depth == 1 && is_one_of(from_file.name(), rule_sections);
     const bool is_appendable = has_rules || appends_to_inherited(from_file, parent);
@@ -88,8 +88,8 @@ class PresetMerger {
           "to select every object, set mode: off here and add a rule of your own");
   }
 
-  // Merges the entry into the preset's entry with the same key, or else appends it. A key that the
-  // file has twice is thus kept twice, and the loader reports the duplicate.
+  // Merges the user's entry into the preset's entry with the same key, or else appends it. If the
+  // user wrote a key twice, the second entry is appended, so that the loader reports the duplicate.
   void merge_entry(PolicyTree& mapping, PolicyTree entry, int depth) {
     auto* const existing = mapping.find(entry.name());
     if (existing != nullptr && is_inherited(*existing))
@@ -98,7 +98,7 @@ class PresetMerger {
       mapping.children.push_back(std::move(entry));
   }
 
-  // Appends the item. If the preset has the same scalar, only the file's is kept.
+  // Appends the user's item to the list, and removes any equal scalar that came from the preset.
   static void append_item(PolicyTree& list, PolicyTree item) {
     const auto is_same = [&](const PolicyTree& other) {
       return is_inherited(other) && other.is(yaml::NodeKind::scalar) &&
@@ -115,7 +115,7 @@ class PresetMerger {
         section.children, [&](const PolicyTree& other) { return other.text_of("name") == name; });
     const bool is_name_taken = existing != section.children.end();
     if (!is_name_taken || !is_inherited(*existing)) {
-      // The loader reports the other mistakes of the rule, such as a missing or a repeated name.
+      // Only a missing selector is reported here. The loader reports a missing or duplicate name.
       if (!name.empty() && !has_selection_criteria(rule)) {
         if (!is_name_taken) report_missing_selector(section, rule);
         report_.explained_paths.push_back(std::string(section.name()) + '[' +
@@ -133,8 +133,9 @@ class PresetMerger {
     merge(*existing, std::move(rule), section.name(), /*depth=*/2);
   }
 
-  // Warns if the file's selector only repeats some of the inherited labels, which changes nothing.
-  // The author probably intended a separate rule, and chose a built-in rule's name by chance.
+  // Warns if the user's selector lists only some of the built-in rule's labels. Selectors are
+  // merged by key, so the omitted labels are still required. The user probably intended a separate
+  // rule, and chose a built-in rule's name by chance.
   void warn_of_inherited_labels(const PolicyTree& inherited, const PolicyTree& from_file) {
     const PolicyTree* selector = from_file.find("selector");
     const PolicyTree* labels = selector == nullptr ? nullptr : selector->find("matchLabels");
@@ -155,8 +156,8 @@ class PresetMerger {
         "give your rule another name, or remove its selector");
   }
 
-  // Reports a new rule without a selector. The hint also suggests a built-in rule's name, because
-  // most rules for files are intended to change an inherited rule.
+  // Reports a new rule without a selector. In `tenants` and `configs`, the user most likely wanted
+  // to change a built-in rule, so the hint also suggests that rule's name.
   void report_missing_selector(const PolicyTree& section, const PolicyTree& rule) {
     const Location location{
         .node = rule.find("name")->value, .path = std::string(section.name()), .report = &report_};

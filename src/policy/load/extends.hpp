@@ -19,10 +19,11 @@ namespace tempo_admission::policy {
 // A rule with a new name must specify which objects it selects, or an error is added to `report`.
 [[nodiscard]] PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report);
 
-// A preset's rule for Services is optional if it has `mode: off`. Enables each optional rule whose
-// name appears in the file, and removes the others. A rule in the file that has its own selector
-// does not inherit from an optional rule, because the file may predate that rule and use its name
-// by chance.
+// Enables the preset's optional rules that the user's file mentions by name, and removes the other
+// optional rules. An optional rule is a rule for Services with `mode: off` in the preset.
+//
+// A rule with its own selector does not count as a mention. The file may be older than the optional
+// rule, and use the same name by chance.
 void choose_optional_rules(PolicyTree& preset, const PolicyTree& file);
 
 // Removes the rules that have `mode: off`, and returns their names. That setting is how a file

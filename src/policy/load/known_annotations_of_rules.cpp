@@ -57,7 +57,8 @@ void warn_of_known_annotations(const Model& model, const std::vector<AnnotationR
             .has_value();
     const bool is_deprecated = problem.info == &code::annotation_deprecated;
     const bool has_bad_value = problem.info == &code::annotation_bad_value;
-    // A value that is not literal was checked as "example", so a complaint about it is meaningless.
+    // Templates and values from files were replaced by the placeholder "example" above. A bad value
+    // is therefore a real problem only if the value is literal.
     const bool is_certain = is_deprecated || (has_bad_value && is_literal);
     if (!is_certain) continue;
     const bool is_suppressed =

@@ -57,7 +57,8 @@ struct LocatedLimit {
   }
 };
 
-// The peers of a limit are the limits on the same field, including the limit itself.
+// All of the policy's limits that restrict the same field of Tempo as a given limit, including that
+// limit itself.
 using Peers = std::span<const LocatedLimit* const>;
 
 // Explains why a limit does not have the effect that it appears to have.
@@ -125,17 +126,17 @@ bool applies_wherever(const LocatedLimit& outer, const LocatedLimit& inner) {
 // to a member: &Limit::min or &Limit::max.
 bool replaces_bound(const LocatedLimit& exception, const LocatedLimit& general, Bound bound) {
   const bool both_have_bound = exception.limit.*bound && general.limit.*bound;
-  // A limit takes precedence if its mode is at least as strict and its rank is higher. The ranks
-  // are: plain limit < exception for namespaces < exception for tenants < exception with an end
-  // date.
+  // takes_precedence() requires a mode that is at least as strict, and a higher rank. From low to
+  // high, the ranks are: plain limit, exception for namespaces, exception for tenants, exception
+  // with an end date.
   return exception.rule == general.rule && both_have_bound &&
          takes_precedence(exception.limit, general.limit) &&
          may_apply_together(exception.limit, general.limit);
 }
 
-// Returns whether an exception may resolve an apparent conflict between `general` and
-// `conflicting`, by replacing the bound of `general` where `conflicting` applies. The exception may
-// be `conflicting` itself.
+// Two limits may only seem to conflict, because an exception replaces one of their bounds. Returns
+// whether some exception may replace the `bound` (min or max) of `general` where `conflicting`
+// applies. That exception may be `conflicting` itself.
 bool may_exception_resolve_conflict(const LocatedLimit& general, Bound bound,
                                     const LocatedLimit& conflicting, Peers peers) {
   const auto resolves_conflict = [&](const LocatedLimit* exception) {
@@ -158,7 +159,7 @@ bool may_accept_value(const Limit& limit, const tempo::FieldValue& value) {
   if (limit.pattern && text != nullptr && !re2::RE2::FullMatch(*text, *limit.pattern)) return false;
   if (!limit.allowed.empty() && std::ranges::none_of(limit.allowed, equals_value)) return false;
   if (std::ranges::any_of(limit.forbidden_values, equals_value)) return false;
-  // min and max do not apply to a list, or to zero, which may have a meaning such as "no limit".
+  // `min` and `max` do not apply to a list, or to zero, which Tempo may read as "unlimited".
   if (number_in(value) == 0 || is_list(value)) return true;
   if (limit.min && compare(value, *limit.min) < 0) return false;
   return !(limit.max && compare(value, *limit.max) > 0);
@@ -189,9 +190,10 @@ std::string describe_limit_owner(const LocatedLimit& located) {
   return "a limit of rule " + in_quotes(located.rule->name);
 }
 
-// Returns a problem if no value meets both this limit and a peer. Later peers are skipped, so that
-// each pair is reported once. Peers in another mode are skipped too, because a user may be trying
-// out a new limit in audit mode while the old one is still enforced.
+// Returns a problem if no value meets both this limit and another limit on the same field (a peer).
+// Peers further down in the file are skipped, so that each pair is reported once. Peers in a
+// different mode are skipped too, because a user may try a new limit in `audit` while the old one
+// is in `enforce`.
 std::optional<LimitProblem> find_contradiction(const LocatedLimit& located, Peers peers) {
   for (const LocatedLimit* peer : peers) {
     const bool share_files = checks_all_files_of(located.rule, peer->rule) ||
@@ -217,13 +219,13 @@ std::optional<LimitProblem> find_contradiction(const LocatedLimit& located, Peer
   return std::nullopt;
 }
 
-// Returns a problem if a peer has a stricter bound wherever this limit applies. For example, max
-// 50MB for one tenant has no effect if all tenants have max 10MB, unless it is marked as an
-// exception.
+// Returns a problem if this limit's `min` or `max` never matters, because a stricter limit on the
+// same field always applies too. For example, `max: 50MB` for one tenant has no effect if all
+// tenants have `max: 10MB`, unless the 50MB limit has `exception: true`.
 std::optional<LimitProblem> find_overruled_bound(const LocatedLimit& located, Peers peers) {
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
     for (const LocatedLimit* peer : peers) {
-      // A peer with an end date overrules this limit only until that date.
+      // A stricter limit with an end date wins only temporarily, so it needs no warning.
       if (peer->limit.until) continue;
       const bool is_peer_stricter =
           is_stricter(peer->limit, located.limit, bound) && peer->mode() >= located.mode();
@@ -250,8 +252,8 @@ bool are_coexisting_exceptions(const LocatedLimit& left, const LocatedLimit& rig
          !takes_precedence(left.limit, right.limit) && !takes_precedence(right.limit, left.limit);
 }
 
-// Returns the exception's tenants that `peer` may cover too. If the exception does not list
-// tenants, returns the shared namespaces instead.
+// Returns the tenant globs of `exception` that may overlap the tenants of `peer`. If `exception`
+// lists no tenants, does the same for namespaces.
 Globs names_shared_with(const Limit& exception, const Limit& peer) {
   const bool lists_tenants = !exception.tenants.empty();
   const Globs& peer_names = lists_tenants ? peer.tenants : peer.namespaces;
@@ -260,8 +262,8 @@ Globs names_shared_with(const Limit& exception, const Limit& peer) {
   return shared;
 }
 
-// Returns a problem if a tenant or a namespace of this exception may also be in a stricter
-// exception. Both then apply, so the stricter bound wins.
+// Returns a problem if this limit is an exception, and a stricter exception may cover one of the
+// same tenants or namespaces. Both exceptions then apply, so the stricter `min` or `max` wins.
 std::optional<LimitProblem> find_stricter_exception(const LocatedLimit& located, Peers peers) {
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
     for (const LocatedLimit* peer : peers) {
@@ -278,10 +280,10 @@ std::optional<LimitProblem> find_stricter_exception(const LocatedLimit& located,
   return std::nullopt;
 }
 
-// Returns a problem if a stored value that violates the limit could never be corrected. If the rule
-// makes the field immutable, the only correction is to remove the tenant's entry from Tempo's
-// overrides file and add it again. A rule can forbid that removal in two ways: it can require the
-// wildcard entry "*", or its `deleteProtection` can keep the last entry of the file.
+// Returns a problem if a tenant that already violates the limit could never be fixed. If the rule
+// makes the field immutable, the only fix is to remove the tenant's entry and add it again. The
+// rule may forbid that too, by requiring the wildcard entry "*", or because `deleteProtection`
+// keeps the file's last entry.
 std::optional<LimitProblem> find_uncorrectable_violation(const LocatedLimit& located) {
   if (located.rule == nullptr || located.mode() != Mode::enforce) return std::nullopt;
   const TextRule& rule = *located.rule;
@@ -303,7 +305,8 @@ std::optional<LimitProblem> find_uncorrectable_violation(const LocatedLimit& loc
                              : "add changes.removalAnnotation"};
 }
 
-// Returns a problem if the limit is an exception that does not replace a bound of any peer.
+// Returns a problem if the limit has `exception: true`, but there is no general limit whose `min`
+// or `max` it replaces.
 std::optional<LimitProblem> find_useless_exception(const LocatedLimit& located, Peers peers) {
   const auto is_replaced = [&](const LocatedLimit* general) {
     return replaces_bound(located, *general, &Limit::min) ||
@@ -339,8 +342,8 @@ std::optional<LimitProblem> find_unreachable_scope(const LocatedLimit& located,
   return std::nullopt;
 }
 
-// Returns a problem if the limit constrains the value of a forbidden field, or has `max: 0` on a
-// field where 0 means "no limit".
+// Returns a problem if the limit combines `forbidden` with a constraint on the value, such as
+// `max`. Also returns one for `max: 0` on a field where Tempo reads 0 as "unlimited".
 std::optional<LimitProblem> find_useless_key(const Limit& limit) {
   if (limit.forbidden && (limit.min || limit.max || !limit.allowed.empty() || limit.pattern))
     return LimitProblem{
@@ -371,14 +374,16 @@ void warn_of_first_problem(const LocatedLimit& located, Peers peers, const Model
 using RestrictedField = std::pair<TextFormat, std::string_view>;
 using PeersByField = std::map<RestrictedField, std::vector<const LocatedLimit*>>;
 
-// The limits under `retention` restrict the same value as a rule's limits on a tenant's retention.
+// Returns the field of Tempo that the limit restricts. A limit in the policy's section `retention`
+// has no rule, and counts as a limit on a tenant's retention in the overrides file.
 RestrictedField field_restricted_by(const LocatedLimit& located) {
   if (located.rule == nullptr) return {TextFormat::overrides, retention_field};
   return {located.rule->format, located.limit.path};
 }
 
-// Groups the limits by their field. The size of a group is capped, because every pair in it is
-// compared. The limits on all tenants are added first, so that the cap drops narrower limits.
+// Groups the limits by the field that they restrict. Every pair in a group is compared later, so a
+// group's size is capped. Limits for all tenants are added first, so that the cap drops only those
+// for specific tenants if possible.
 PeersByField group_into_peers(const std::vector<LocatedLimit>& located_limits) {
   constexpr std::size_t max_peers = 200;
   PeersByField peers_by_field;
@@ -412,8 +417,8 @@ void warn_of_limit_conflicts(const Model& model, const std::vector<Location>& ru
 
   PeersByField peers_by_field = group_into_peers(located_limits);
   for (const LocatedLimit& located : located_limits) {
-    // A plain limit that is off is intended to do nothing. An exception that is off is still
-    // checked, because it appears to exempt its tenants from the general limit, but does not.
+    // A plain limit with `mode: off` is meant to do nothing, so it is skipped. An exception with
+    // `mode: off` is checked, because the user may wrongly expect it to lift the general limit.
     if (located.limit.mode == Mode::off && !located.limit.is_exception) continue;
     warn_of_first_problem(located, peers_by_field[field_restricted_by(located)], model);
   }

@@ -10,8 +10,8 @@
 
 namespace tempo_admission::policy {
 
-// Checks every limit of `model`, a policy that was loaded without error. The warnings are reported
-// at Locations, which are nodes of the policy file:
+// Warns of limits that contradict each other or never apply. `model` is a policy that was loaded
+// without error. The two lists give the nodes of the policy file at which to report:
 //
 //   rules[i]      is the node of model.texts[i], a rule with limits for a file in ConfigMaps.
 //   retention[i]  is the node of model.retention[i], a limit on how long traces are kept.

@@ -52,15 +52,15 @@ void warn_of_uncovered_versions(const Location& location, const Limit& limit, Ve
                    std::move(hint));
 }
 
-// Returns the versions of Tempo that have the limit's path.
+// Returns the versions of Tempo that have a setting at `limit.path`.
 VersionSet versions_with_path_of(const Limit& limit, bool is_for_tempo_yaml) {
-  // versions_with() knows only tempo.yaml. Any other limit is on a tenant's setting, and tempo.yaml
-  // has the same settings below overrides.defaults.
+  // versions_with() expects a path in tempo.yaml. A tenant's setting is therefore looked up below
+  // overrides.defaults, where tempo.yaml has the same settings.
   return tempo::versions_with((is_for_tempo_yaml ? "" : "overrides.defaults.") + limit.path);
 }
 
-// Returns a copy of the limit for each newer path of its setting. A copy applies only to versions
-// that no longer have the path that the user wrote.
+// Returns a copy of the limit for each path to which later versions of Tempo moved its setting. A
+// copy applies only to versions that no longer have the path that the user wrote.
 std::vector<Limit> copies_at_newer_paths(const Limit& limit, VersionSet with_original_path) {
   std::vector<Limit> copies;
   for (std::string& newer_path : tempo::later_places_of(limit.path)) {
@@ -71,9 +71,9 @@ std::vector<Limit> copies_at_newer_paths(const Limit& limit, VersionSet with_ori
   return copies;
 }
 
-// Warns if some of the `relevant_versions` have the limit's setting at an older path, and advises
-// the user to limit that path instead. Returns the versions with such a path, so that the caller
-// does not warn of them again.
+// The user may have put the limit on a path that only recent versions of Tempo have. Warns if some
+// of the `relevant_versions` still use a previous path, and advises limiting that path instead.
+// Returns the versions with a previous path, so that the caller does not warn about them again.
 VersionSet warn_of_older_paths(const Location& location, const Limit& limit, const TextRule& rule,
                                VersionSet relevant_versions) {
   VersionSet with_any_older_path;
@@ -85,7 +85,8 @@ VersionSet warn_of_older_paths(const Location& location, const Limit& limit, con
     const bool is_older_path_limited =
         std::ranges::count(rule.limits, older_path, &Limit::path) > 0;
     if (is_older_path_limited) continue;
-    // The warning also lists the versions with both paths, because they may read either path.
+    // Versions that have both the old and the new path are listed too, because a user of those
+    // versions can write the setting at either path.
     warn_of_uncovered_versions(
         location, limit, with_older_path & relevant_versions,
         "where the setting is " + in_quotes(older_path),
@@ -96,18 +97,18 @@ VersionSet warn_of_older_paths(const Location& location, const Limit& limit, con
 
 }  // namespace
 
-// Sets the versions to which each of the rule's limits applies, adds the copies at newer paths, and
-// warns of versions that remain uncovered. `location` is the rule's node in the policy file.
+// For each of the rule's limits, records which versions of Tempo have its path, and adds a copy for
+// each path to which Tempo later moved the setting. Warns of versions that remain uncovered.
 void follow_moved_fields(const TempoSettings& settings, const Location& location, TextRule& rule) {
   const bool is_for_tempo_yaml = rule.format == TextFormat::config;
   const VersionSet policy_versions = configured_versions(settings, rule);
   const std::vector<Location> limit_locations = items_under(location, "limits");
   for (std::size_t i = 0; i < limit_locations.size(); ++i) {
-    // A reference would dangle, because the loop appends to `rule.limits`.
+    // Copies the limit, because appending to `rule.limits` below would invalidate a reference.
     const Limit limit = rule.limits[i];
     const VersionSet with_original_path = versions_with_path_of(limit, is_for_tempo_yaml);
-    // The version tables do not list paths that end in a user-chosen name, such as a header below
-    // remote_write_headers. A limit on such a path applies to all versions, which is the default.
+    // The built-in data about Tempo's versions omits paths that end in a user-chosen name, such as
+    // a header below remote_write_headers. A limit on such a path keeps its default: all versions.
     if (with_original_path.empty()) continue;
     rule.limits[i].versions = with_original_path;
     VersionSet limited_or_warned_of = with_original_path;
@@ -121,7 +122,8 @@ void follow_moved_fields(const TempoSettings& settings, const Location& location
                               policy_versions.empty() ? VersionSet::all() : policy_versions);
       limited_or_warned_of = limited_or_warned_of | with_older_path;
     }
-    // The remaining versions lack the setting, so a limit that forbids it needs no warning.
+    // The remaining versions of Tempo lack the setting. If the limit only forbids the setting,
+    // nothing is lost there, and no warning is needed.
     if (limit.forbidden) continue;
     // Versions from before the setting was introduced matter only if the policy lists them.
     const VersionSet relevant_versions =

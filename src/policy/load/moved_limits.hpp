@@ -9,8 +9,8 @@
 
 namespace tempo_admission::policy {
 
-// Adds to `rule` a copy of each limit for each newer path of its setting. Warns if a limit still
-// does not apply to some version of Tempo.
+// Keeps the rule's limits working when a later version of Tempo moves a setting, by adding a copy
+// of the limit for each new path. Warns if a limit still does not apply to some version of Tempo.
 //
 // `settings` has the versions that the user runs. `location` is the rule's node in the policy file,
 // where the warnings are reported. The rule must have been read without error.

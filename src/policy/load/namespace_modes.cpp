@@ -39,8 +39,9 @@ NamespaceMode read_namespace_mode(const Location& location) {
   return entry;
 }
 
-// Returns whether the glob's namespaces would be in `mode` even without their entry. They would
-// then get the mode of a `later` entry that matches, or else `policy_mode`.
+// Returns whether the namespaces that match `glob` would keep `mode` if their entry were removed
+// from `namespaceModes`. They would then get the mode of the first matching entry in `later` (the
+// rest of the list), or else `policy_mode`.
 bool has_same_mode_without_entry(const std::string& glob, Mode mode,
                                  std::span<const NamespaceMode> later, Mode policy_mode) {
   for (const NamespaceMode& entry : later) {
@@ -51,8 +52,8 @@ bool has_same_mode_without_entry(const std::string& glob, Mode mode,
   return mode == policy_mode;
 }
 
-// `later` holds the entries after `entry`. `shadowed` holds the namespaces that never reach
-// `entry`, because they are exempt or match an earlier entry.
+// Warns if removing `entry` from `namespaceModes` would change no namespace's mode. `later` is the
+// rest of the list. `shadowed` holds the namespaces that are exempt or match an earlier entry.
 void warn_if_entry_changes_nothing(const Location& location, const NamespaceMode& entry,
                                    std::span<const NamespaceMode> later, const Globs& shadowed,
                                    Mode policy_mode) {
@@ -77,8 +78,9 @@ void warn_if_entry_changes_nothing(const Location& location, const NamespaceMode
 
 }  // namespace
 
-// `strictest` is the policy's mode: the strictest mode that any of its parts has. `exempt` has the
-// namespaces that the policy never checks. Returns no entries if the policy file has an error.
+// Reads the list `namespaceModes`. `strictest` is the strictest mode used anywhere in the policy.
+// `exempt` has the namespaces that the policy never checks. Returns no entries if the policy file
+// has an error.
 std::vector<NamespaceMode> read_namespace_modes(const Location& location, Mode strictest,
                                                 Globs exempt) {
   const std::vector<Location> items = read_list(location);

@@ -52,10 +52,10 @@ std::string double_quoted_ascii(std::string_view text) {
   return quoted + '"';
 }
 
-// Returns the origin of the entry's key or value.
+// Returns the position in the user's file at which to report an error in the entry's key or value.
 Position origin_in_users_file(const PolicyTree& entry, const yaml::Node& key_or_value,
                               Position parent_origin) {
-  // to_helm_tree() replaces words such as `yes` by `true`, and records their positions.
+  // In Helm values, a built-in `true` replaces a word such as `yes`. Report at the user's word.
   if (entry.replaced_word_at.known()) return entry.replaced_word_at;
   // A preset's node is not in the user's file, so its parent's position is used.
   if (entry.from == PolicyTree::From::preset) return parent_origin;
@@ -126,8 +126,8 @@ FlatPolicy::FlatPolicy(const PolicyTree& root, Position root_origin, std::size_t
   write_children(root, /*indent=*/0, root_origin);
 }
 
-// Translates a position in `text_` to the origin of the last node that starts at or before it. The
-// search skips the root, so that there always is a previous node.
+// Maps a position in the generated YAML (`text_`) back to the user's file, using the last node that
+// starts at or before that position. The search starts after the root, so std::prev() is valid.
 Position FlatPolicy::in_file(Position position) const {
   const auto next_node = std::upper_bound(
       std::next(node_starts_.begin()), node_starts_.end(), position,
@@ -139,7 +139,8 @@ void FlatPolicy::write_children(const PolicyTree& parent, std::size_t indent,
                                 Position parent_origin) {
   for (const auto& child : parent.children) {
     if (text_.size() > max_bytes_) return;
-    // The line is empty, except that the first child of a list's item follows the item's dash.
+    // Pads the line up to `indent`. The line is usually empty, but may already hold a list item's
+    // dash.
     const std::size_t line_length = text_.size() - line_start_;
     text_.append(indent - line_length, ' ');
     write_child(child, indent, parent_origin);
@@ -176,7 +177,7 @@ void FlatPolicy::write_leaf(const yaml::Node& node) {
   text_ += can_omit_quotes(node) ? std::string(node.text()) : double_quoted_ascii(node.text());
 }
 
-// Records the origin of the node that is written next.
+// Records that errors in the next node written are reported at `origin` in the user's file.
 void FlatPolicy::record_origin(Position origin) {
   const auto column = static_cast<std::uint32_t>(text_.size() - line_start_ + 1);
   node_starts_.push_back({.in_text = {.line = line_, .column = column}, .origin = origin});

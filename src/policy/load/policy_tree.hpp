@@ -33,7 +33,8 @@ struct PolicyTree {
 
   yaml::Node key;  // The root and the items of a list have an empty key.
   yaml::Node value;
-  From from = From::file;  // Only a node from the file has a position that the user can look up.
+  // Whether the user wrote this node. Only such a node has a position in the user's file.
+  From from = From::file;
   // The entries of a mapping or the items of a list, after any edits. The original children inside
   // `value` are ignored.
   std::vector<PolicyTree> children;
@@ -72,7 +73,7 @@ class FlatPolicy {
   FlatPolicy(const PolicyTree& root, Position root_origin, std::size_t max_bytes);
 
   [[nodiscard]] const std::string& text() const { return text_; }
-  // Returns the origin of the node at this position of text().
+  // Maps a position in text() to the corresponding position in the user's file.
   [[nodiscard]] Position in_file(Position position) const;
 
  private:

@@ -28,7 +28,7 @@ Refusal refusal_on_write(const FindingInfo& finding, std::string description) {
           .operations = {Operation::create, Operation::update}};
 }
 
-// Returns whether the limit's field has a value that means "no limit".
+// Returns whether Tempo reads some value of the restricted field, such as 0, as "unlimited".
 bool can_be_unlimited(const Limit& limit) {
   const ZeroMeans zero = zero_means(limit.path);
   return limit.path == retention_path || zero == ZeroMeans::unlimited ||
@@ -64,7 +64,7 @@ std::vector<Refusal> refusals_of(const Limit& limit) {
     refusals.push_back(refusal_on_write(code::tenants_below_minimum, "below " + limit.min->text));
   if (limit.max)
     refusals.push_back(refusal_on_write(code::tenants_above_maximum, "above " + limit.max->text));
-  // A max implies that the value for "no limit" is refused too.
+  // A `max` also refuses the value that Tempo reads as "unlimited", such as 0.
   if (limit.max && can_be_unlimited(limit)) {
     refusals.push_back(refusal_on_write(code::tenants_unlimited, "without a limit"));
     refusals.back().is_implied = true;
@@ -91,8 +91,8 @@ std::vector<Refusal> refusals_of(const Limit& limit) {
   return refusals;
 }
 
-// These refusals have an empty list of operations, because they apply to every write of a Service.
-// The rule's own `operations` decide only when annotations are added.
+// A rule for Services can refuse any write, because its `operations` setting only decides when
+// annotations are added. The refusals therefore have an empty list of operations.
 std::vector<Refusal> refusals_of(const ServiceRule& rule) {
   std::vector<std::string> keys;
   for (const AnnotationRule& annotation : rule.annotations) keys.push_back(annotation.key);

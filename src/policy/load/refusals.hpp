@@ -14,7 +14,7 @@
 
 namespace tempo_admission::policy {
 
-// A description shows at most this many names of a list.
+// Descriptions in the policy's summary list at most this many names, such as tenants or namespaces.
 inline constexpr std::size_t max_listed_names = 3;
 
 // A Refusal is one kind of write that a rule refuses when the rule is enforced.
@@ -22,11 +22,11 @@ struct Refusal {
   const FindingInfo* finding;  // The reported problem, such as tenants/above-maximum.
   // Describes the refused write, such as "above 50MB" or "a Service without example.com/owner".
   std::string what;
-  // The refusal can happen on these operations, such as UPDATE, if the rule's setting `operations`
-  // includes them. The list is empty if that setting does not affect the refusal.
+  // The operations, such as UPDATE, on which the write can be refused, provided that the rule's
+  // `operations` setting includes them. Empty if the write is refused regardless of that setting.
   std::vector<kube::Operation> operations;
-  // Whether this refusal follows from the previous refusal in its list. For example, a limit that
-  // refuses values "above 50MB" also refuses the value for "no limit".
+  // Whether this refusal follows from the previous one in its list. For example, refusing values
+  // "above 50MB" implies refusing the value that Tempo reads as unlimited.
   bool is_implied = false;
 };
 
@@ -34,14 +34,15 @@ struct Refusal {
 // 2027-01-31". Returns "" for an ordinary limit on all tenants.
 [[nodiscard]] std::string describe_scope_and_expiry(const Limit& limit);
 
-// Returns a refusal for each constraint of the limit, such as its min, its max or its pattern.
+// Lists the kinds of writes that the limit refuses: one for each constraint, such as `min` or
+// `max`.
 [[nodiscard]] std::vector<Refusal> refusals_of(const Limit& limit);
-// Returns the refusals of a Service whose annotations are missing or differ from the rule's.
+// Lists the kinds of Services that the rule refuses, for a missing or a different annotation.
 [[nodiscard]] std::vector<Refusal> refusals_of(const ServiceRule& rule);
-// A TextRule checks a file in ConfigMaps, such as the file of Tempo's tenants. Returns the rule's
-// refusals that concern the names and the number of tenants.
+// Lists the kinds of writes that the rule refuses because of the names or the number of tenants.
 [[nodiscard]] std::vector<Refusal> refusals_of_names(const TextRule& rule);
-// Returns the rule's refusals that concern who may change or remove tenants, and how.
+// Lists the kinds of writes that the rule refuses because of who changes or removes tenants, or
+// how.
 [[nodiscard]] std::vector<Refusal> refusals_of_changes(const TextRule& rule);
 
 // Returns a summary such as "ingestion.rate_limit_bytes max 50MB".

@@ -75,8 +75,9 @@ constexpr auto chart_policy_keys = std::to_array<ChartPolicyKey>({
     {"valuesSecret", string_type},
 });
 
-// Helm deletes a key whose value is null. The chart tolerates that for every key except `preset`,
-// which may be null only if `inline` has a policy.
+// Returns whether the value is a null that the chart accepts. Helm deletes a key whose value is
+// null, and the chart can do without every key except `preset`. That key is needed unless `inline`
+// has a policy.
 bool is_harmless_null(const yaml::Member& member, const yaml::Value& policy_values) {
   const yaml::Value* inline_policy = find_member(policy_values, "inline");
   return is_scalar_of_type<yaml::Null>(member.value) &&

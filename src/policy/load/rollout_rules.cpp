@@ -48,8 +48,8 @@ void read_rollout_rules(const Section& file, const InheritedMode& inherited, Mod
   workloads.filter.selector.requirements = {kube::SelectorRequirement{
       .key = std::string(name_label), .op = kube::SelectorOperator::in, .values = {"tempo"}}};
   workloads.filter.asks_for_tempo = true;
-  // An object also counts as Tempo's if it comes from one of `tempo_charts`. The rules for
-  // ConfigMaps (`model.texts`) already have that list, so it is copied from them.
+  // A workload without that label still counts as Tempo's if one of the Helm charts in
+  // `tempo_charts` created it. That list is copied from the rules for ConfigMaps (`model.texts`).
   for (const TextRule& rule : model.texts)
     if (rule.mode != Mode::off && rule.filter.asks_for_tempo)
       workloads.filter.tempo_charts = rule.filter.tempo_charts;

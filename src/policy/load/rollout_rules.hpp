@@ -9,9 +9,9 @@
 
 namespace tempo_admission::policy {
 
-// Reads the two keys from `file`, the top mapping of the policy file. Adds each rule that is not
-// off to `model`, the policy that is being loaded. `inherited` has the default mode and the
-// strictest allowed mode.
+// Adds the rules for workloads and for operator resources to `model`, unless they are `off`. Their
+// modes come from `workloadMode` and `operatorMode` in `file`, the policy file's top mapping.
+// `inherited` has the default mode and the strictest allowed mode.
 //
 // Call this function after the other rules and `recognize.charts` have been read. The new rules
 // take their defaults and the list of Tempo's Helm charts from the other rules.

@@ -42,8 +42,8 @@ bool has_idle_tenants(const Suppression& suppression) {
   return !suppression.tenants.empty() && !may_have_tenant(suppression.code);
 }
 
-// The last of `paths` is the `path` that the user wrote. The others are its names in later versions
-// of Tempo.
+// Checks the last item of `paths`, which is the path that the user wrote. The other items are the
+// paths of the same setting in later versions of Tempo.
 bool has_idle_path(const Suppression& suppression) {
   return !suppression.paths.empty() && !may_have_path(suppression.code, suppression.paths.back());
 }

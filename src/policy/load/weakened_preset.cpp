@@ -31,14 +31,13 @@ bool is_weaker(std::string_view value, std::string_view baseline) {
   return !baseline.empty() && std::ranges::find(order, value) < std::ranges::find(order, baseline);
 }
 
-// A safeguard is a setting that must not be lowered without a warning.
+// A setting of the preset, such as `lossMode`. The user gets a warning for lowering it.
 struct Safeguard {
   std::string_view section;  // This is empty for a key at the top of the policy.
   std::string_view key;
-  // The value to assume if the preset lacks the key. If it is "", the file cannot weaken such a
-  // preset.
+  // The value to compare with if the preset does not set the key. "" means no warning in that case.
   std::string_view default_value;
-  // The things that the setting protects against, as the warning describes them.
+  // What the setting protects against. The warning quotes this text.
   std::string_view guards;
 };
 
@@ -84,9 +83,9 @@ std::vector<std::string_view> item_texts_of(const PolicyTree& entry) {
   return items;
 }
 
-// A rule checks one file in ConfigMaps, such as overrides.yaml. `entry` is a setting that may
-// narrow the rule, such as `namespaces: [shop]`. Returns where the file is then unchecked, such
-// as "in all namespaces but shop". Returns "" if the setting narrows nothing.
+// Describes where a rule stops checking `file_name` because of the user's setting `entry`. For
+// example, `namespaces: [shop]` gives "in all namespaces but shop". Returns "" if the setting does
+// not narrow the rule.
 std::string describe_unchecked_scope(const PolicyTree& entry, std::string_view file_name) {
   constexpr std::size_t max_listed_items = 3;
   const auto items = item_texts_of(entry);
@@ -118,8 +117,8 @@ struct WeakenedSetting {
   [[nodiscard]] bool is_set_to_audit() const { return entry->value.text() == "audit"; }
 };
 
-// Replaces the warnings about settings that are lowered to audit by one warning, if there are
-// several. The user has made a single decision there.
+// Combines all warnings about settings that are lowered to `audit` into one warning, because the
+// user most likely lowered them in one decision.
 std::vector<WeakenedSetting> merge_audit_warnings(std::vector<WeakenedSetting> settings) {
   const auto count = std::ranges::count_if(settings, &WeakenedSetting::is_set_to_audit);
   if (count < 2) return settings;
@@ -165,7 +164,7 @@ class PresetComparison {
                        "the list replaces the preset's, so repeat these charts");
   }
 
-  // Compares each rule of the file with the inherited rule of the same name, which it changes.
+  // Checks whether the user's rules in `section` weaken the preset's rules of the same names.
   void compare_rules(std::string_view section) {
     const PolicyTree* rules = file_.find(section);
     if (rules == nullptr) return;

@@ -49,8 +49,8 @@ bool may_overlap_path(const Suppression& suppression, const std::string& path) {
          is_at_or_below(original_path_of(suppression), path);
 }
 
-// Returns whether the suppression may hide some finding within the scope. A suppression with an
-// "idle" key hides nothing. An example is `tenants` for a finding that is never about one tenant.
+// Returns whether the suppression may hide some finding within the scope. has_idle_key() rules out
+// suppressions that can never match, such as one with `tenants` for a finding about a Service.
 bool may_apply(const Suppression& suppression, const RefusalScope& scope) {
   return may_overlap_path(suppression, scope.path) && !has_idle_key(suppression) &&
          may_overlap(suppression.tenants, scope.tenants) &&
@@ -71,8 +71,8 @@ std::string describe_suppressed_part(const Suppression& suppression, const Refus
 
 }  // namespace
 
-// A suppression that covers the whole scope turns the refusal off. Narrower suppressions do not
-// change the mode, and only appear in the explanation.
+// A suppression that covers the whole scope lowers the mode to `off`. Narrower suppressions keep
+// the mode, and are only listed in the explanation.
 Weakening weakening_by_suppressions(const FindingInfo& finding, const RefusalScope& scope,
                                     const Model& model, std::chrono::sys_seconds now) {
   const std::string code(finding.code);
@@ -107,7 +107,8 @@ Weakening weakening_by_operations(const std::vector<kube::Operation>& refusable_
   return {.ceiling = Mode::enforce, .explanation = ", only on " + joined(checked, " and ")};
 }
 
-// If one cause turns the refusal off, the explanation mentions only that cause.
+// Combines three causes of a weaker mode: the rule's `operations`, suppressions and `severity`. If
+// one cause lowers the mode to `off`, the explanation mentions only that cause.
 Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope, const Model& model,
                        std::chrono::sys_seconds now) {
   const std::string code(refusal.finding->code);

@@ -24,9 +24,10 @@
 
 namespace tempo_admission::policy {
 
-// Describes how much of a refusal remains in effect. The default value means no weakening.
+// Describes how the policy's own settings, such as a suppression, keep a rule from refusing a
+// write. The default value means that the rule refuses the write as usual.
 struct Weakening {
-  // The refusal can have at most this mode.
+  // The strictest mode that remains. For example, it is `off` if the finding is fully suppressed.
   Mode ceiling = Mode::enforce;
   // The phrase that explains the weakening at the end of the row, such as ", only on CREATE".
   std::string explanation = {};
@@ -34,7 +35,7 @@ struct Weakening {
   friend bool operator==(const Weakening&, const Weakening&) = default;
 };
 
-// Describes where a refusal applies.
+// The objects, tenants and setting for which a rule would refuse a write.
 struct RefusalScope {
   // The objects and operations that the refusal's rule checks. If this is null, operations are
   // ignored.
@@ -45,20 +46,20 @@ struct RefusalScope {
   std::string path = {};
 };
 
-// Compares the operations on which a refusal could happen with those that its rule checks. If the
-// rule checks none of them, the ceiling is off. If it checks only some, the explanation lists
-// those.
+// Returns how a rule is weakened if its `operations` leave out some of the `refusable_operations`.
+// If all are left out, the resulting mode is `off`. If only some are, the explanation lists those
+// that remain, as in ", only on CREATE".
 [[nodiscard]] Weakening weakening_by_operations(
     const std::vector<kube::Operation>& refusable_operations, const ObjectFilter& rule_filter);
 
-// Considers the suppressions of `model` that have not expired by `now`. If one hides the finding in
-// the whole scope, the ceiling is off. Otherwise the explanation lists any parts of the scope in
-// which the finding is hidden.
+// Returns how the policy's unexpired suppressions weaken a rule that reports `finding`. If one
+// suppression covers the whole scope, the resulting mode is `off`. Otherwise the explanation lists
+// where the finding is suppressed.
 [[nodiscard]] Weakening weakening_by_suppressions(const FindingInfo& finding,
                                                   const RefusalScope& scope, const Model& model,
                                                   std::chrono::sys_seconds now);
 
-// Returns the combined weakening by operations, suppressions and severity.
+// Returns how the rule's `operations`, the suppressions and `severity` together weaken a refusal.
 [[nodiscard]] Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope,
                                      const Model& model, std::chrono::sys_seconds now);
 

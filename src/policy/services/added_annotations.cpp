@@ -49,19 +49,21 @@ std::optional<std::string_view> value_of_built_in_rule(const DesiredAnnotation& 
   return std::nullopt;
 }
 
-// A value has one of three sources: a file, a template such as "{{ namespace }}", or fixed text.
+// Decides by the source of the value: a file, a template such as "{{ namespace }}", or fixed text.
+// Only values that the webhook can recognize in another way need no entry.
 bool needs_record_entry(const DesiredAnnotation& desired) {
   const auto& [key, source] = *desired.annotation;
   const bool is_from_file = std::holds_alternative<InjectedValue>(source);
   if (is_from_file) return true;
-  // Among the templates, only prometheus.io/port needs no entry. The webhook recognizes that value
-  // by comparing it with the port of the stored Service.
+  // A template needs an entry in tempo-admission.io/added, except for prometheus.io/port. The
+  // webhook recognizes that value as its own by comparing it with the stored Service's port.
   if (desired.depends_on_service()) return key != scraped_port_key;
   const auto fixed_text = std::get<ValueTemplate>(source).literal();
   return fixed_text != value_of_built_in_rule(desired);
 }
 
-// Anyone can edit the record, so its length is capped and lines without three parts are dropped.
+// Parses the lines "KEY RULE DIGEST". Anyone can edit this annotation, so the number of lines is
+// capped and malformed lines are dropped.
 AddedAnnotations::AddedAnnotations(std::string_view text) {
   for (std::size_t lines = 0; !text.empty() && lines < max_recorded_annotations; ++lines) {
     const std::string_view line = take_line(text);

@@ -1,7 +1,7 @@
 // When a rule of the policy changes, the webhook updates the annotations that it has added to a
 // Service. It must leave the values of other webhooks alone, but managedFields do not show which
-// webhook added a value. So the webhook keeps its own "record" in the Service's annotation
-// tempo-admission.io/added.
+// webhook added a value. So the webhook lists its own values in the Service's annotation
+// tempo-admission.io/added, which the code calls the "tracking annotation" or the "record".
 #pragma once
 
 #include <functional>
@@ -14,19 +14,18 @@
 
 namespace tempo_admission::policy {
 
-// The program ships with built-in rules, whose fixed values the webhook recognizes without a
-// record. If `desired` comes from a rule with a built-in rule's name, returns the built-in value
-// for its key, such as "/metrics" for prometheus.io/path. Returns nullopt if there is no such
-// value.
+// Returns the fixed value that the built-in rule with the same name as `desired.rule` gives this
+// annotation, such as "/metrics" for prometheus.io/path. Returns nullopt if there is none. The
+// webhook recognizes such a value as its own without an entry in tempo-admission.io/added.
 [[nodiscard]] std::optional<std::string_view> value_of_built_in_rule(
     const DesiredAnnotation& desired);
-// Returns whether the webhook needs an entry in the record to recognize this value as its own
-// later.
+// Returns whether the webhook must list this annotation in tempo-admission.io/added in order to
+// recognize the value as its own later.
 [[nodiscard]] bool needs_record_entry(const DesiredAnnotation& desired);
 
-// Reads and writes the record. Its text has one entry "KEY RULE DIGEST" per line: the key of an
-// annotation, the name of the rule that added it, and a digest of the value. Malformed lines are
-// dropped.
+// Reads and writes the annotation tempo-admission.io/added, which lists the values that the webhook
+// has added. Each line is "KEY RULE DIGEST": the key of an annotation, the name of the rule that
+// added it, and a digest of the value. Malformed lines are dropped.
 class AddedAnnotations {
  public:
   explicit AddedAnnotations(std::string_view text);

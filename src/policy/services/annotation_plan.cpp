@@ -27,7 +27,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Collects the operations that set annotations of one object.
+// Collects the JSON Patch operations that set annotations of one object.
 class AnnotationPatch {
  public:
   explicit AnnotationPatch(const kube::StringMap& present) : present_(present) {}
@@ -88,12 +88,12 @@ void AnnotationPlan::plan_annotation(const DesiredAnnotation& desired) {
 
 bool AnnotationPlan::should_put_back(const DesiredAnnotation& desired, std::string_view stored,
                                      std::string_view desired_value) const {
-  // Usually the rule just adds `desired_value` again. But a rule with `operations: [CREATE]` must
-  // not add anything in an update, and a new value could make the cloud provider replace a load
-  // balancer.
+  // Restoring the stored value is usually needless, because the rule adds `desired_value` again.
+  // There are two exceptions. A rule with `operations: [CREATE]` must not add a new value in an
+  // update. And on a load balancer, a new value could make the cloud provider replace it.
   if (desired.may_add && !write_.is_live_load_balancer()) return false;
-  // A value that is derived from the Service, such as a port, is recomputed even for a load
-  // balancer.
+  // Do not restore a value that is derived from the Service, such as a port. Such a value is
+  // computed again, even for a load balancer.
   if (write_.may_replace_after_service_change(desired, stored)) return false;
   const bool was_set_by_client =
       kube::author_of_annotation(write_.stored(), desired.annotation->key) == kube::Author::client;
@@ -108,8 +108,8 @@ void AnnotationPlan::plan_missing_annotation(const DesiredAnnotation& desired,
   const auto stored = write_.stored().annotations().find(desired.annotation->key);
   const bool is_put_back = stored && should_put_back(desired, *stored, desired_value);
   if (is_put_back && *stored != desired_value) {
-    // The patch restores the stored value, so the annotation will still differ from the desired
-    // one.
+    // The patch restores the stored value, which is not the rule's value. So this is both a value
+    // to write and a difference to report.
     deviations_.push_back(
         {.desired = desired, .value = stored, .desired_value = std::move(desired_value)});
     additions_.push_back({.desired = desired, .value = std::string(*stored)});
@@ -118,9 +118,9 @@ void AnnotationPlan::plan_missing_annotation(const DesiredAnnotation& desired,
   }
 }
 
-// If a rule cannot fill in prometheus.io/port, drops all its prometheus.io/ additions, because
-// Prometheus would scrape every port. The additions of other rules stay, so that a rule in audit
-// cannot undo an enforced one.
+// If a rule cannot fill in prometheus.io/port, drops all of that rule's prometheus.io/ additions,
+// because Prometheus would otherwise scrape every port. The additions of other rules stay, so that
+// a failing rule in `audit` cannot cancel the patch of a rule in `enforce`.
 void AnnotationPlan::drop_scraping_without_port() {
   for (const Deviation& deviation : deviations_) {
     const bool port_stays_absent =
@@ -165,8 +165,8 @@ std::string_view AnnotationPlan::value_after_patch(std::string_view key) const {
   for (const Addition& addition : additions_) {
     if (addition.desired.annotation->key != key) continue;
     if (addition.desired.is_enforced()) return addition.value;
-    // A rule that is not enforced never replaces a value, so the present value stays. If the key is
-    // missing, its addition does count, so that the proposed value can be checked.
+    // This rule only warns or audits, so its value is never written. If the key is missing, the
+    // proposed value is returned anyway, so that it can be checked. An existing value wins.
     if (!addition.replaced) unenforced_addition = &addition;
   }
   if (unenforced_addition != nullptr) return unenforced_addition->value;
@@ -175,36 +175,36 @@ std::string_view AnnotationPlan::value_after_patch(std::string_view key) const {
 
 namespace {
 
-// Updates the record to match a plan. The record is the annotation tempo-admission.io/added, by
-// which the webhook recognizes its own values in later writes. Each entry has a key, a rule name
-// and a digest of the value.
+// Computes the new contents of the "record": the annotation tempo-admission.io/added, by which the
+// webhook recognizes its own values in later writes. Each entry has a key, a rule name and a digest
+// of the value.
 class RecordUpdate {
  public:
   RecordUpdate(ServiceWrite& write, const AnnotationPlan& plan) : write_(write), plan_(plan) {}
 
-  // Returns whether the patch should maintain the record at all.
+  // Returns whether the patch should create or update the annotation tempo-admission.io/added.
   [[nodiscard]] bool is_needed() const {
     const std::vector<DesiredAnnotation>& desired_annotations =
         write_.desired_annotations().effective();
-    // The values of built-in rules are recognized without an entry.
+    // There is nothing to list if all values are the well-known values of built-in rules.
     if (!request_has_record() && std::ranges::none_of(desired_annotations, needs_record_entry))
       return false;
-    // If the patch changes a recorded value, the entry must change too, or the webhook would not
-    // recognize the new value later.
+    // If the patch changes a value that tempo-admission.io/added lists, its entry must change too.
+    // Otherwise the webhook would not recognize the new value as its own later.
     for (const Addition& addition : plan_.additions())
       if (patches_recorded_key(addition.desired)) return true;
-    // Leave the record alone if a client owns it, as happens after a backup is restored.
+    // Leave tempo-admission.io/added alone if a client owns it, as after a restore from a backup.
     if (may_belong_to_client(added_annotation)) return false;
-    // A cloud provider may react to any new annotation on a load balancer, so the record alone does
-    // not justify a patch.
+    // A cloud provider may react to any new annotation on a load balancer, so do not patch one only
+    // to write tempo-admission.io/added.
     if (plan_.additions().empty() && write_.is_live_load_balancer()) return false;
     return std::ranges::any_of(desired_annotations, &DesiredAnnotation::is_enforced);
   }
 
-  // Returns the record with entries for the webhook's new values, and without the entries of
-  // annotations that are gone.
+  // Returns the new contents of tempo-admission.io/added. The webhook's new values get entries, and
+  // annotations that no longer exist lose theirs.
   [[nodiscard]] AddedAnnotations new_record() const {
-    // If the request has no record, record() returns the record of the stored Service.
+    // Starts from the entries in the request's Service, or else those in the stored Service.
     AddedAnnotations record = write_.record();
     for (const DesiredAnnotation& desired : write_.desired_annotations().effective()) {
       const auto& key = desired.annotation->key;
@@ -222,7 +222,7 @@ class RecordUpdate {
     return write_.service().annotations().contains(added_annotation);
   }
 
-  // Author::webhook means that managedFields do not list any client as the key's owner.
+  // Returns false only if managedFields show that no client, such as Helm, owns the annotation.
   [[nodiscard]] bool may_belong_to_client(std::string_view key) const {
     return kube::author_of_annotation(write_.service(), key) != kube::Author::webhook;
   }
@@ -238,7 +238,8 @@ class RecordUpdate {
     const bool has_value_of_rule =
         write_.desired_annotations().value_of(desired).value_or("") == plan_.value_after_patch(key);
     if (!has_value_of_rule) return false;
-    // A client may have set the same value as the rule. The value then stays the client's.
+    // A client such as Helm may have set the same value as the rule. The webhook must not claim
+    // that value as its own, unless this patch overwrites a value that the webhook added earlier.
     return !may_belong_to_client(key) || patches_recorded_key(desired);
   }
 
@@ -248,7 +249,8 @@ class RecordUpdate {
 
 }  // namespace
 
-// Returns the new text of the record, or nullopt if the patch leaves the record alone.
+// Returns the new text of the annotation tempo-admission.io/added. Returns nullopt if that
+// annotation needs no change, or if it would make the annotations too large.
 std::optional<std::string> AnnotationPlan::record_to_write() const {
   const RecordUpdate update(write_, *this);
   if (!update.is_needed()) return std::nullopt;

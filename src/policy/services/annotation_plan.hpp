@@ -19,14 +19,14 @@
 
 namespace tempo_admission::policy {
 
-// An Addition is a value that the patch writes, because the annotation is missing or outdated.
+// A value that the patch writes, because the annotation is missing or outdated.
 struct Addition {
   DesiredAnnotation desired;
   std::string value;
   std::optional<std::string_view> replaced = std::nullopt;  // The outdated value, if any.
 };
 
-// A Deviation is an annotation that will still differ from its desired value after the patch.
+// An annotation that will still differ from its desired value after the patch.
 struct Deviation {
   DesiredAnnotation desired;
   // The value that the Service keeps, or nullopt if the annotation stays absent.
@@ -47,8 +47,9 @@ struct Overflow {
 // may be secret, so the file's name is shown instead.
 [[nodiscard]] std::string redacted_value(const DesiredAnnotation& desired, std::string_view value);
 
-// Sorts the desired annotations that a Service does not match into additions and deviations.
-// `write` holds the Service and its desired annotations, and must outlive the plan.
+// Compares a Service's annotations with those that the rules want. The result is the values to
+// write (additions), and the differences that will remain (deviations). `write` must outlive the
+// plan.
 class AnnotationPlan {
  public:
   explicit AnnotationPlan(ServiceWrite& write);
@@ -77,8 +78,8 @@ class AnnotationPlan {
   void drop_additions_if_too_large();
   [[nodiscard]] std::size_t bytes_after_patch() const;
 
-  // The webhook lists the values that it has added in an extra annotation, the record. Returns the
-  // record's new text, or nullopt if the patch leaves the record alone.
+  // Returns the new text of tempo-admission.io/added, the annotation that lists the values which
+  // the webhook has added. Returns nullopt if the patch should not change that annotation.
   [[nodiscard]] std::optional<std::string> record_to_write() const;
 
   ServiceWrite& write_;

@@ -35,7 +35,7 @@ enum class Closeness : std::uint8_t {
   other_component,  // The rule selects other labels or another chart.
   other_ports,
   other_type,
-  only_restricted  // The rule is off, or is restricted, for example to other namespaces.
+  only_restricted  // The rule is off, or applies only elsewhere, such as in other namespaces.
 };
 
 struct MissedCondition {
@@ -44,7 +44,8 @@ struct MissedCondition {
 };
 
 // Returns whether the built-in policies (the presets) skip this Service on purpose, so that there
-// is nothing to explain. Memcached's Service, for example, does not show whether it has metrics.
+// is nothing to explain. For example, Memcached is skipped because its Service does not show
+// whether the pods serve metrics.
 bool is_skipped_by_presets(const kube::Object& service) {
   const auto label = [&](std::string_view key) { return service.labels().find(key).value_or(""); };
   const std::string_view component = label("app.kubernetes.io/component");
@@ -58,8 +59,9 @@ bool sets_scrape_annotation(const ServiceRule& rule) {
   return std::ranges::count(rule.annotations, kube::scrape_annotation, &AnnotationRule::key) > 0;
 }
 
-// Describes the port that the rule needs. If the Service lacks Tempo's HTTP port, the message says
-// so instead, because renaming another port would only create a scrape target that fails.
+// Describes the port that the rule needs, such as "needs a TCP port named http-metrics". If the
+// Service lacks Tempo's HTTP port altogether, says that instead. Otherwise the user might rename an
+// unrelated port, and Prometheus would fail to scrape it.
 std::string describe_required_port(const ServiceRule& rule,
                                    const std::vector<kube::ServicePort>& ports) {
   const bool is_built_in =
@@ -112,7 +114,8 @@ std::optional<std::string> explain_annotation_opt_out(const DesiredAnnotations& 
     for (const LabelGlobs& opt_out : rule->skip_when_annotation) {
       if (!has_any({opt_out}, service.annotations())) continue;
       if (std::ranges::none_of(rule->annotations, is_missing)) continue;
-      // An opt-out that the policy itself sets is intended, and needs no explanation.
+      // If the policy itself sets the opt-out annotation, the skip is intended and not worth a
+      // message.
       if (desired_annotations.contains_key(opt_out.key)) continue;
       skips.push_back("rule " + in_quotes(rule->name) + " skips it because of its annotation " +
                       opt_out.key + " (skipWhenAnnotation)");
@@ -120,9 +123,8 @@ std::optional<std::string> explain_annotation_opt_out(const DesiredAnnotations& 
   return skips.empty() ? std::nullopt : std::optional(joined(skips, "; "));
 }
 
-// When a policy extends a preset and turns a built-in rule off, loading removes that rule. Returns
-// the policy's rules plus the removed ones, with the mode `off`, so that the explanation can
-// mention them.
+// Returns the policy's rules for Services, plus the built-in rules that the user has turned off.
+// Loading removes those, but the explanation must be able to say that such a rule "is off".
 std::vector<ServiceRule> service_rules_including_removed(const Model& model) {
   std::vector<ServiceRule> rules = model.services;
   for (const ServiceRule& built_in_rule : built_in_model().services)
@@ -138,7 +140,8 @@ struct NearMiss {
   std::string sentence;  // The name of the rule, followed by its first missed condition.
 };
 
-// The nearest rule misses the fewest conditions, and Closeness breaks a tie.
+// Returns the rule that comes closest to selecting the Service: the one with the fewest unmet
+// conditions. `Closeness` breaks a tie. Returns nullopt if there are no rules.
 std::optional<NearMiss> find_nearest_miss(const std::vector<ServiceRule>& rules,
                                           const Review& review) {
   std::optional<NearMiss> nearest;
@@ -156,9 +159,9 @@ std::optional<NearMiss> find_nearest_miss(const std::vector<ServiceRule>& rules,
   return nearest;
 }
 
-// Explains why a Service gets no Prometheus annotations although rules for other annotations select
-// it. Returns nullopt if the nearest scraping rule is off or is for other components, because the
-// user then does not expect the annotations.
+// Explains why a Service that some rules select still gets no Prometheus annotations. Returns
+// nullopt if the best-matching rule for Prometheus is off or is for other components, because the
+// user then does not expect those annotations.
 std::optional<NotSelectedReason> explain_why_not_scraped(
     const DesiredAnnotations& desired_annotations, const Review& review) {
   const auto is_about_scraping = [](const ServiceRule* rule) {
@@ -176,7 +179,8 @@ std::optional<NotSelectedReason> explain_why_not_scraped(
 
 }  // namespace
 
-// Returns the answer for the Service in the request, or nullopt if there is nothing to explain.
+// Explains why the Service in the request gets no annotations, or none for Prometheus. Returns
+// nullopt if there is nothing to explain, for example because the Service is not Tempo's.
 std::optional<NotSelectedReason> explain_why_no_rule_selects(const Policy& policy,
                                                              const Question& question) {
   const kube::AdmissionRequest& request = question.request;

@@ -41,7 +41,8 @@ Finding as_error(Finding finding) {
   return finding;
 }
 
-// Only untyped clients can send malformed metadata, and no rule can check such a Service.
+// Reports a Service whose labels or annotations cannot be read, so that no rule can check it. Only
+// a client that sends untyped JSON can cause this.
 void report_malformed_metadata(const Review& review, const ServiceRule& rule, std::string message,
                                Decision& decision) {
   Finding finding = annotation_finding(rule, code::service_malformed_metadata, /*key=*/{},
@@ -50,8 +51,8 @@ void report_malformed_metadata(const Review& review, const ServiceRule& rule, st
   review.collector().add(std::move(finding), decision);
 }
 
-// Returns true if the labels cannot be read. It is then unknown which rules select the Service, so
-// the problem is reported under the strictest rule.
+// Reports a Service whose labels cannot be read, and returns true in that case. Without labels it
+// is unknown which rules select the Service, so the finding is attributed to the strictest rule.
 bool report_unreadable_labels(const Review& review, Decision& decision) {
   const kube::Object& service = review.request.object;
   const bool has_bad_labels = service.labels().state() == kube::StringMap::State::malformed;
@@ -66,7 +67,8 @@ bool report_unreadable_labels(const Review& review, Decision& decision) {
 }
 
 // Returns whether Prometheus would scrape Tempo's gossip port. `scrape` and `port` are the values
-// of its annotations, or empty. Without a `port`, it scrapes every port of the Service.
+// of prometheus.io/scrape and prometheus.io/port, or empty. Without a `port`, Prometheus scrapes
+// every port of the Service.
 bool scrapes_memberlist(std::string_view scrape, std::string_view port,
                         const kube::Object& service) {
   if (!port.empty()) return port == memberlist_port && scrape != "false";
@@ -76,8 +78,8 @@ bool scrapes_memberlist(std::string_view scrape, std::string_view port,
          });
 }
 
-// Adds the findings about one write to the decision, given the plan of its patch. The constructor's
-// arguments must outlive the object.
+// Reports the findings about one creation or update of a Service, taking the planned patch into
+// account. The constructor's arguments must outlive the object.
 class ServiceJudge {
  public:
   ServiceJudge(ServiceWrite& write, const AnnotationPlan& plan, Decision& decision)
@@ -119,8 +121,8 @@ class ServiceJudge {
     return write_.review().phase == kube::Phase::validate;
   }
 
-  // A finding is old if the stored Service had it too. An old finding only warns, even if the
-  // policy has raised its severity, so that the Service stays writable.
+  // Returns the flag for a problem that the stored Service already had. A finding with this flag
+  // only warns, even if the policy has raised its severity, so that the Service stays writable.
   static EvidenceSet preexisting_evidence_if(bool is_old) {
     return evidence_if(is_old, Evidence::old_annotation);
   }
@@ -130,8 +132,8 @@ class ServiceJudge {
     write_.review().collector().add(std::move(finding), decision_);
   }
 
-  // Adds the finding, and marks it as old if the stored Service had the same problem. `value` is
-  // the wrong value, or nullopt if the annotation is missing.
+  // Reports a wrong or missing annotation, flagged as pre-existing if the stored Service had the
+  // same problem. `value` is the wrong value, or nullopt if the annotation is missing.
   void report_unmet_annotation(Finding finding, const DesiredAnnotation& desired,
                                std::optional<std::string_view> value) {
     const bool is_old =
@@ -139,8 +141,8 @@ class ServiceJudge {
     add_finding(std::move(finding), preexisting_evidence_if(is_old));
   }
 
-  // Returns the value to check, assuming that a planned addition is applied. The exception is an
-  // enforced rule in the validating phase: its patch has already run, so the actual value counts.
+  // Returns the annotation's value, assuming that the planned patch is applied. In the validating
+  // phase, an enforced rule's patch has already run, so the Service's actual value is returned.
   [[nodiscard]] std::optional<std::string_view> final_value(
       const DesiredAnnotation& desired) const {
     const Addition* addition = plan_.find_addition(desired);
@@ -148,8 +150,8 @@ class ServiceJudge {
     return write_.service().annotations().find(desired.annotation->key);
   }
 
-  // Reports an error if the Service's value differs from that of an `exact` rule. If the stored
-  // Service had the same wrong value, it gets only the default warning.
+  // Reports an error if the Service's value differs from the value of a rule with `exact`. If the
+  // stored Service already had that wrong value, report_deviation() only warns about it instead.
   void refuse_newly_wrong_value(const DesiredAnnotation& desired) {
     const auto value = final_value(desired);
     const auto desired_value = write_.desired_annotations().value_of(desired);
@@ -159,8 +161,8 @@ class ServiceJudge {
     skip_default_warning(desired);
   }
 
-  // Returns whether any rule plans to add this annotation's key. An enforced rule can rely only on
-  // other enforced rules, because the additions of the remaining rules are never sent.
+  // Returns whether any rule plans to add this annotation's key. If `desired` is enforced, only
+  // enforced rules count, because the patches of rules in `warn` or `audit` are never sent.
   [[nodiscard]] bool is_key_planned(const DesiredAnnotation& desired) const {
     return std::ranges::any_of(plan_.additions(), [&](const Addition& addition) {
       if (desired.is_enforced() && !addition.desired.is_enforced()) return false;
@@ -180,7 +182,7 @@ class ServiceJudge {
   }
 
   void report_unaddable_key(const DesiredAnnotation& desired) {
-    // The default warning would only say that the rule's template cannot be filled in.
+    // This finding replaces the usual warning that the rule's template cannot be filled in.
     skip_default_warning(desired);
     // Another mutating webhook may still add the key, so the finding waits for validation.
     if (!is_validating()) return;
@@ -191,16 +193,16 @@ class ServiceJudge {
   void refuse_unpatched_key(const DesiredAnnotation& desired) {
     skip_default_warning(desired);
     const auto desired_value = write_.desired_annotations().value_of(desired);
-    // This rule's template may have failed, because the planned addition can be another rule's.
+    // The planned value may come from another rule, so this rule's own template may have failed.
     if (!desired_value.has_value())
       return add_finding(as_error(unaddable_annotation_finding(write_, desired)));
     add_finding(as_error(unapplied_addition_finding(
         write_, {.desired = desired, .value = *desired_value}, code::service_missing_annotation)));
   }
 
-  // A Service with `port: 3100` and `targetPort: http-metrics` does not show where its pods listen.
-  // The rule guesses 3100 for prometheus.io/port, but the pods of newer charts listen on 3200.
-  // Returns whether a user has corrected that guess.
+  // Returns whether a user has corrected the webhook's wrong guess for prometheus.io/port. A
+  // Service with `port: 3100` and `targetPort: http-metrics` does not show its pods' port number.
+  // The rule then guesses 3100, but the pods of recent Tempo charts listen on 3200.
   [[nodiscard]] bool corrects_guessed_port(const Deviation& deviation) {
     const bool has_3200_for_3100 = deviation.desired.annotation->key == scraped_port_key &&
                                    deviation.desired_value == "3100" && deviation.value == "3200";
@@ -229,8 +231,8 @@ class ServiceJudge {
     return !is_unreadable && !corrects_guessed_port(deviation);
   }
 
-  // Reports the default warning for a deviation. A rule's value can be a template, which fails if,
-  // for example, the Service lacks a label that the template reads.
+  // Warns that an annotation will still differ from the rule's value after the patch. One cause is
+  // that the rule's template cannot be filled in, for example because the Service lacks a label.
   void report_deviation(const Deviation& deviation) {
     const DesiredAnnotation& desired = deviation.desired;
     const std::optional<std::string_view>& value = deviation.value;
@@ -241,11 +243,13 @@ class ServiceJudge {
         report_unmet_annotation(unresolved_template_finding(write_, deviation), desired, value);
       return;
     }
-    // An `exact` rule does not refuse an old difference, but always reports it.
+    // For a rule with `exact`, this wrong value was already in the stored Service. The write is not
+    // refused, but always gets a warning.
     if (desired.is_exact)
       return report_unmet_annotation(different_value_finding(write_, deviation), desired, value);
     if (deviation.template_failed()) {
-      // The failure matters only if the webhook is responsible for keeping this value up to date.
+      // The template cannot be filled in. Warn only if the webhook wrote the present value and
+      // should keep it up to date.
       if (write_.may_replace_after_service_change(desired, *value))
         add_finding(unresolved_template_finding(write_, deviation));
       return;
@@ -285,8 +289,8 @@ class ServiceJudge {
     return *write_.desired_annotations().selecting_rules().front();
   }
 
-  // Returns true for a deprecated annotation that a rule itself writes. Only the policy's author
-  // can fix that, and is warned when the policy loads.
+  // Returns whether the problem is a deprecated annotation that one of the policy's own rules
+  // writes. Only the policy's author can fix that, and the author is warned when the policy loads.
   [[nodiscard]] bool is_reported_at_policy_load(const AnnotationFault& problem) const {
     if (problem.info != &code::annotation_deprecated) return false;
     const std::string_view value = write_.service().annotations().find(problem.key).value_or("");
@@ -295,7 +299,8 @@ class ServiceJudge {
                                  if (desired.annotation->key != problem.key) return false;
                                  if (write_.desired_annotations().value_of(desired) == value)
                                    return true;
-                                 // An earlier, recorded value of a rule counts too.
+                                 // Also true if the webhook added this value before the rule was
+                                 // edited.
                                  return !write_.record().rule_of(problem.key, value).empty();
                                });
   }

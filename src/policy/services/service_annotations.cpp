@@ -30,8 +30,9 @@ bool is_webhook_leftover(const kube::Object& service, std::string_view key,
          author_of_annotation(service, key) == kube::Author::webhook;
 }
 
-// Leftover prometheus.io/ annotations are worth a report while they cause scrapes. They also matter
-// when the user has turned every rule off in order to clean up.
+// Returns whether to report prometheus.io/ annotations that a webhook added and no rule sets any
+// more. They are reported if they still cause scrapes, or if the user has turned every rule off in
+// order to clean up.
 bool should_report_prometheus_leftovers(const Policy& policy, const kube::Object& service,
                                         const DesiredAnnotations& desired_annotations) {
   const bool is_still_scraped =
@@ -47,7 +48,7 @@ bool should_report_prometheus_leftovers(const Policy& policy, const kube::Object
 // Returns whether the object is recognized as a part of Tempo, usually by its name label.
 bool is_recognized(const Policy& policy, const kube::Object& object) {
   if (object.labels().find("app.kubernetes.io/name") == "tempo") return true;
-  // A rule for Tempo may accept more, for example with the selector `name in (tempo, my-traces)`.
+  // A rule's selector may accept further names for Tempo, as in `name in (tempo, my-traces)`.
   return std::ranges::any_of(policy.model().services, [&](const ServiceRule& rule) {
     return rule.filter.asks_for_tempo && unmet_requirement(rule.filter, object.labels()) == nullptr;
   });
@@ -58,8 +59,8 @@ bool shares_annotations_with_other_service(const kube::Object& service) {
   return matches(charts, service.labels().find(helm_chart_label).value_or(""));
 }
 
-// The webhook lists the values that it has added to a Service in an extra annotation, the record.
-// Returns whether the text of a record lists this key with this value.
+// Returns whether the webhook has added this key with this value. `record` is the text of the
+// annotation tempo-admission.io/added, in which the webhook lists its values.
 bool is_annotation_recorded(std::string_view record, std::string_view key, std::string_view value) {
   return !AddedAnnotations(record).rule_of(key, value).empty();
 }
@@ -73,7 +74,7 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
   const DesiredAnnotations desired_annotations(review, service);
   const bool reports_prometheus_keys =
       should_report_prometheus_leftovers(policy, service, desired_annotations);
-  // The built-in rules add prometheus.io/ keys without recording them.
+  // The built-in rules add prometheus.io/ keys without listing them in tempo-admission.io/added.
   const auto is_from_built_in_rule = [&](std::string_view key) {
     return key.starts_with("prometheus.io/") && is_recognized(policy, service);
   };
@@ -104,13 +105,14 @@ bool is_workload_service_scraped(const Policy& policy, const kube::AdmissionRequ
     if (!asks_for_scrapes(rule)) continue;
     const Mismatch cause = mismatch(rule.filter, workload.object, workload);
     const bool is_selected = cause == Mismatch::none;
-    // A rule that selects ports by number only supplements the other rules. If it skips the
-    // workload, they may still scrape it.
+    // A rule that selects ports by number is only a fallback. If it is off or skips this workload,
+    // the other rules still decide whether the Service is scraped.
     if (!rule.ports.numbers.empty() && (!is_selected || rule.mode == Mode::off)) continue;
     // The rule would select the workload, but the user has excluded it with `skipWhenLabel`.
     const bool is_excluded = cause == Mismatch::skipped;
-    // The Service's ports decide which rule applies, and they are unknown here. So if the user has
-    // opted out of any one rule, that rule is assumed to be the rule for this Service.
+    // Which rule applies depends on the Service's ports, and only the workload is known here. So if
+    // the user has excluded the workload from any rule, or turned a matching rule off, assume that
+    // the Service is not scraped.
     if (is_excluded || (is_selected && rule.mode == Mode::off)) return false;
     is_scraped |= is_selected;
   }

@@ -93,14 +93,14 @@ Finding with_repair_hint(Finding finding, const ServiceWrite& write,
       may_be_in_manifest ? "fix it where the Service is written; if it is not written there, " : "";
   hint = std::string(advice) +
          "run: " + annotation_repair_command(write, desired, desired_value).text();
-  // `step` holds the offset of the command within the hint, and whether the command relies on the
-  // webhook.
+  // Marks where the runnable part of the hint starts, and whether the command works only while the
+  // webhook is running.
   finding.step = Step{.start = advice.size(), .needs_webhook = webhook_adds_value};
   return finding;
 }
 
-// A rule with the option `exact` refuses any value but its own. Returns the advice on how to get
-// the refused write accepted.
+// Returns advice for a write that was refused because a rule with `exact` allows only its own
+// value.
 std::string hint_for_exact_value(ServiceWrite& write, const Deviation& deviation) {
   const DesiredAnnotation& desired = deviation.desired;
   if (deviation.template_failed()) {
@@ -113,7 +113,8 @@ std::string hint_for_exact_value(ServiceWrite& write, const Deviation& deviation
            (is_required ? "" : ", or remove the annotation in the same write");
   }
   if (!has_value_from_file(desired)) return "set the annotation to that value";
-  // The user cannot see the value, but the webhook supplies it if the rule adds in this operation.
+  // The value comes from a file and may be secret, so the hint cannot show it. If the rule may add
+  // annotations in this operation, the webhook fills the value in.
   return desired.may_add ? "leave the annotation out, and the webhook adds it"
                          : "ask the owner of the policy for that value";
 }
@@ -148,7 +149,8 @@ Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info, std
 Finding different_value_finding(ServiceWrite& write, const Deviation& deviation) {
   Finding finding = deviation_finding(write, deviation);
   if (deviation.template_failed()) return finding;
-  finding.what.reasons.clear();  // The hint replaces the reasons, and may end in a command.
+  // Drops the rule's `reason`, so that the output can end with the hint's command.
+  finding.what.reasons.clear();
   if (deviation.desired.annotation->key == kube::scrape_annotation &&
       deviation.desired_value == "false" && is_headless(write.service()) &&
       shares_annotations_with_other_service(write.service())) {
@@ -164,7 +166,8 @@ Finding refused_value_finding(ServiceWrite& write, const Deviation& deviation) {
   return finding;
 }
 
-// If the Service already has a value for the annotation, it keeps that value.
+// Returns the finding that a rule's template cannot be filled in. The message says whether the
+// Service keeps its present value, or gets no such annotation.
 Finding unresolved_template_finding(ServiceWrite& write, const Deviation& deviation) {
   const DesiredAnnotation& desired = deviation.desired;
   const std::string& reason = deviation.desired_value.error().message;
@@ -195,7 +198,7 @@ Finding unapplied_addition_finding(ServiceWrite& write, const Addition& addition
     Finding finding = desired_annotation_finding(
         desired, info, format_message_prefix(write, desired) + complaint + quoted_value);
     finding.evidence = evidence;
-    // An ordinary write replaces the value only if the rule covers updates.
+    // The webhook replaces the stale value in the next update only if the rule applies to UPDATE.
     if (covers(desired.rule->filter, kube::Operation::update))
       finding.update = key + "=" + redacted_value(desired, addition.value);
     if (!write.is_only_inspected() || !is_added_in_updates(desired))

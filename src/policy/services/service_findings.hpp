@@ -1,9 +1,9 @@
 // Builds the findings about a Service's annotations. Each finding has a message and a hint. The
 // caller decides which finding applies.
 //
-// An Addition is a value that the webhook plans to write. A Deviation is a desired annotation that
-// the Service will not match: the Service keeps another value, or the rule's template cannot be
-// filled in. A ServiceWrite is the creation or update of the Service that is under review.
+// An "addition" is a value that the webhook plans to write. A "deviation" is a desired annotation
+// that the Service will not match: the Service keeps another value, or the rule's template cannot
+// be filled in. A ServiceWrite is the creation or update of the Service that is under review.
 #pragma once
 
 #include <string>

@@ -14,29 +14,30 @@
 
 namespace tempo_admission::policy {
 
-// The command `scan` lists the Services of a cluster, and presents each as a creation with this
-// flag set.
+// The command `scan` lists the Services of a cluster, and presents each as a creation with
+// `is_stored` set.
 bool ServiceWrite::is_from_scan() const {
   return review_.terms.is_stored;
 }
 
-// Returns whether a command inspects an existing Service, which nobody is writing. Besides `scan`,
-// that is the command `check` on the output of `kubectl get`, which has a resourceVersion.
+// Returns whether the Service already exists and is only being inspected, not written. That is the
+// case for `scan`, and for `check` on the output of `kubectl get`, recognized by its
+// resourceVersion.
 bool ServiceWrite::is_only_inspected() const {
   if (is_from_scan()) return true;
   const bool is_from_api_server = review_.has_writer();
   return !is_from_api_server && !is_update() && service().metadata()["resourceVersion"].string();
 }
 
-// A cloud provider may replace or expose a load balancer whose annotations change, so an edited
-// rule must not change them.
+// Returns whether the Service already has a load balancer. Callers avoid changing its annotations,
+// because the cloud provider may then replace or expose the load balancer.
 bool ServiceWrite::is_live_load_balancer() const {
   return is_load_balancer(service()) &&
          (is_only_inspected() || !becomes_load_balancer(review_.request));
 }
 
-// Returns the record: the annotation in which the webhook lists the values that it has added, and
-// their rules. The stored record is the fallback, because an update may strip all annotations.
+// Returns the parsed annotation tempo-admission.io/added, in which the webhook lists its own
+// values. Falls back to the stored Service's copy, because an update may strip all annotations.
 AddedAnnotations ServiceWrite::record() const {
   const auto record_in_request = service().annotations().find(added_annotation);
   return AddedAnnotations(
@@ -56,23 +57,24 @@ DesiredAnnotations& ServiceWrite::stored_desired_annotations() {
   return *stored_desired_annotations_;
 }
 
-// A rule's value can be a template, such as {{ port "http-metrics" }}. Returns whether the stored
-// annotation has `value`, and a template yields the same value for the stored Service.
+// Returns whether `value` is in the stored Service, and is also what a rule's template, such as {{
+// port "http-metrics" }}, yields for that Service.
 bool ServiceWrite::matches_stored_template_value(const DesiredAnnotation& desired,
                                                  std::string_view value) {
   const auto& key = desired.annotation->key;
   if (!desired.depends_on_service() || stored().annotations().find(key) != value) return false;
   return std::ranges::any_of(
       stored_desired_annotations().effective(), [&](const DesiredAnnotation& previous) {
-        // A rule that only warns or audits has written nothing, so an enforced rule ignores it.
+        // If `desired` is enforced, only enforced rules count. A rule in `warn` or `audit` never
+        // patches, so it cannot have written the stored value.
         if (desired.is_enforced() && !previous.is_enforced()) return false;
         return previous.annotation->key == key && previous.depends_on_service() &&
                stored_desired_annotations().value_of(previous) == value;
       });
 }
 
-// The record may refer to a rule that this policy lacks. Such a rule may belong to a second
-// installation of the webhook, whose values must be left alone.
+// Used for rule names from tempo-admission.io/added. A name that this policy lacks may belong to a
+// second installation of the webhook, whose values must be left alone.
 bool ServiceWrite::policy_has_rule(std::string_view name) const {
   return std::ranges::count(review_.model.services, name, &ServiceRule::name) > 0;
 }
@@ -83,15 +85,16 @@ bool ServiceWrite::would_change_load_balancer(const DesiredAnnotation& desired) 
              stored().annotations().find(desired.annotation->key).value_or("");
 }
 
-// Returns whether the record is enough to prove that the webhook wrote the annotation.
+// Returns whether tempo-admission.io/added (the record) may be taken as proof that the webhook
+// wrote the value.
 bool ServiceWrite::may_trust_record(const DesiredAnnotation& desired) const {
-  // Any writer can forge the record, so the record must not get a wrong value past validation.
+  // Anyone can forge tempo-admission.io/added, so it must not get a wrong value past validation.
   if (review_.phase == kube::Phase::validate && desired.is_enforced()) return false;
   if (!is_only_inspected()) return true;
   // `scan` reports a stale value as it is now, not as it would be after a restore.
   if (is_from_scan()) return false;
-  // `check` shows the patch of the next update. Its input from `kubectl get` usually lacks
-  // managedFields, so the record is used instead.
+  // The command `check` previews the next update's patch. Its input from `kubectl get` usually
+  // lacks managedFields, so tempo-admission.io/added must show who wrote the value.
   const bool next_update_may_patch =
       !is_live_load_balancer() && covers(desired.rule->filter, kube::Operation::update);
   return next_update_may_patch && author_of(desired.annotation->key) != kube::Author::client;
@@ -100,7 +103,7 @@ bool ServiceWrite::may_trust_record(const DesiredAnnotation& desired) const {
 // Each of the next functions returns whether the webhook may replace `present`, the Service's
 // value, with the desired value.
 
-// 1. The value came from a template, and the Service has changed, for example its port.
+// Case 1: the value came from a template, and the Service has changed, for example its port.
 bool ServiceWrite::may_replace_after_service_change(const DesiredAnnotation& desired,
                                                     std::string_view present) {
   // For example, a rule with `operations: [CREATE]` must not add a new value in an update.
@@ -109,7 +112,7 @@ bool ServiceWrite::may_replace_after_service_change(const DesiredAnnotation& des
          author_of(desired.annotation->key) == kube::Author::webhook;
 }
 
-// 2. Somebody has edited the rule.
+// Case 2: the rule has been edited since the webhook added the value.
 bool ServiceWrite::may_replace_after_rule_change(const DesiredAnnotation& desired,
                                                  std::string_view present) const {
   const auto& key = desired.annotation->key;
@@ -117,19 +120,19 @@ bool ServiceWrite::may_replace_after_rule_change(const DesiredAnnotation& desire
   if (author_of(key) != kube::Author::webhook) return false;
   // Only an update can give an existing Service the new value.
   if (is_only_inspected() && !covers(desired.rule->filter, kube::Operation::update)) return false;
-  // Some webhook wrote the value, and the record shows whether it was this webhook.
+  // Some webhook wrote the value. tempo-admission.io/added shows whether it was this webhook.
   const AddedAnnotations added = record();
   if (added.has(key)) {
     // rule_of() returns "" if somebody has overwritten the recorded value.
     const std::string_view recorded_rule = added.rule_of(key, present);
     return policy_has_rule(recorded_rule);
   }
-  // Built-in rules are not recorded. Their fixed values identify them instead.
+  // The fixed values of built-in rules have no entry, and are recognized by the value itself.
   return is_update() && value_of_built_in_rule(desired) == present;
 }
 
-// 3. A backup brings an old value back. managedFields then list the restoring client as the
-// author, so only the record shows that the value is the webhook's.
+// Case 3: a restore from a backup brings an old value back. managedFields then list the restoring
+// client as the author, so only tempo-admission.io/added shows that the value is the webhook's.
 bool ServiceWrite::may_replace_after_restore(const DesiredAnnotation& desired,
                                              std::string_view present) {
   if (!may_trust_record(desired)) return false;
@@ -137,17 +140,17 @@ bool ServiceWrite::may_replace_after_restore(const DesiredAnnotation& desired,
   const std::string_view recorded_rule = added.rule_of(desired.annotation->key, present);
   const bool is_value_recorded = !recorded_rule.empty();
   if (!is_value_recorded) return false;
-  // A rule with the option `exact` refuses a newly wrong value. Replacing the value saves the write
-  // from that refusal, in an update too.
+  // A rule with `exact` would refuse the restored value. Replacing the value lets the write
+  // succeed, so that is done for updates as well as for creations.
   if (desired.is_exact)
     return !would_change_load_balancer(desired) && !was_already_different(desired, present);
-  // For any other rule, only a creation counts as a restore.
+  // For a rule without `exact`, the value is replaced only if the restore creates the Service.
   return !is_update() && policy_has_rule(recorded_rule);
 }
 
-// A problem that the stored Service already had must not block an update. But all problems count as
-// new when a Service becomes a load balancer, because the cloud provider then creates the load
-// balancer from the annotations.
+// In these two cases, every problem counts as new and may block the write. A change to the type
+// LoadBalancer is treated like a creation, because the cloud provider then builds the load balancer
+// from the annotations.
 bool ServiceWrite::creates_service_or_load_balancer() const {
   return !is_update() || becomes_load_balancer(review_.request);
 }

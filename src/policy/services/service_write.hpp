@@ -33,35 +33,35 @@ class ServiceWrite {
   // Returns the desired annotations of the new Service.
   [[nodiscard]] DesiredAnnotations& desired_annotations() { return desired_annotations_; }
 
-  // Returns whether the Service exists already, and nobody is writing it. That is always so for
-  // `scan`. It is also so when the command `check` reads the output of `kubectl get`.
+  // Returns whether the Service already exists and is only being inspected, not written. That is
+  // the case for the command `scan`, and for the command `check` on the output of `kubectl get`.
   [[nodiscard]] bool is_only_inspected() const;
   // Returns whether the Service has a load balancer already. A cloud provider may replace or expose
   // a load balancer whose annotations change.
   [[nodiscard]] bool is_live_load_balancer() const;
 
-  // Returns the record, an annotation that lists the values that the webhook has added.
+  // Returns the parsed annotation tempo-admission.io/added, which lists the webhook's own values.
   [[nodiscard]] AddedAnnotations record() const;
   // Determines from managedFields whether a client, such as Helm, or a webhook wrote the
   // annotation.
   [[nodiscard]] kube::Author author_of(std::string_view key) const;
-  // Returns whether the stored annotation has `value`, and a rule's template yields the same value
-  // for the stored Service. For example, the annotation is "3200", and so is the stored Service's
-  // port http-metrics.
+  // Returns whether `value` is in the stored Service, and is also what a rule's template yields for
+  // that Service. For example, prometheus.io/port is "3200", and the stored port http-metrics is
+  // 3200.
   [[nodiscard]] bool matches_stored_template_value(const DesiredAnnotation& desired,
                                                    std::string_view value);
 
   // A value that the webhook has added can become outdated in three ways. Each function returns
   // whether the webhook may replace `present`, the Service's value, with the desired value.
 
-  // 1. The value came from a template, and the Service has changed, for example its port.
+  // Case 1: the value came from a template, and the Service has changed, for example its port.
   [[nodiscard]] bool may_replace_after_service_change(const DesiredAnnotation& desired,
                                                       std::string_view present);
-  // 2. Somebody has edited the rule.
+  // Case 2: the rule has been edited since the webhook added the value.
   [[nodiscard]] bool may_replace_after_rule_change(const DesiredAnnotation& desired,
                                                    std::string_view present) const;
-  // 3. A backup brings an old value back. managedFields then list the restoring client as the
-  // author, so only the record shows that the value is the webhook's.
+  // Case 3: a restore from a backup brings an old value back. managedFields then list the restoring
+  // client as the author, so only tempo-admission.io/added shows that the value is the webhook's.
   [[nodiscard]] bool may_replace_after_restore(const DesiredAnnotation& desired,
                                                std::string_view present);
 
@@ -73,7 +73,7 @@ class ServiceWrite {
   [[nodiscard]] bool was_already_selected_by(const ServiceRule& rule);
   // Returns whether the annotation's rule selected the stored Service, which lacked the annotation.
   [[nodiscard]] bool was_already_missing(const DesiredAnnotation& desired);
-  // Returns whether the stored Service had `value`, and the desired value was different then too.
+  // Returns whether the stored Service already had `value`, and that value was already wrong.
   [[nodiscard]] bool was_already_different(const DesiredAnnotation& desired,
                                            std::string_view value);
 
@@ -82,7 +82,8 @@ class ServiceWrite {
   [[nodiscard]] DesiredAnnotations& stored_desired_annotations();
   // Returns whether the command `scan` has listed the Service in a cluster.
   [[nodiscard]] bool is_from_scan() const;
-  // Returns whether the record is enough to prove who wrote a value. Any writer can forge a record.
+  // Returns whether tempo-admission.io/added may be taken as proof that the webhook wrote the
+  // value. Anyone who can write the Service can forge that annotation.
   [[nodiscard]] bool may_trust_record(const DesiredAnnotation& desired) const;
   // Returns whether writing the desired value would change an annotation of a live load balancer.
   [[nodiscard]] bool would_change_load_balancer(const DesiredAnnotation& desired);

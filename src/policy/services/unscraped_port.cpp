@@ -54,9 +54,9 @@ bool would_scrape_ignoring_ports(const ServiceRule& rule, const Review& review) 
          !has_any(rule.skip_when_annotation, request.object.annotations());
 }
 
-// Returns the rule that is intended for this Service, or null if the policy does not want the
-// Service scraped. A Service counts as hand-written if the built-in rule http-port-metrics would
-// select it.
+// Returns the rule that would add Prometheus annotations to this hand-written Service if its port
+// had the right name and it were not headless. Returns null if the policy does not want it scraped.
+// A Service counts as hand-written if the built-in rule http-port-metrics would select it.
 const ServiceRule* rule_for_unscraped_port(const Review& review,
                                            DesiredAnnotations& desired_annotations) {
   if (http_ports_of_tempo.first_in(desired_annotations.ports()) == nullptr ||
@@ -84,7 +84,8 @@ std::optional<UnscrapedPort> find_unscraped_port(const Review& review,
   if (rule == nullptr) return std::nullopt;
   const std::string port =
       port_number(http_ports_of_tempo, desired_annotations.ports()).value_or("");
-  // A Service with generateName gets its name before the validating phase.
+  // The command needs the Service's name. Even with generateName, the name is known by the
+  // validating phase.
   UnscrapedPort unscraped{.rule = rule,
                           .obstacle = "it is headless",
                           .policy_hint = {},
@@ -94,7 +95,8 @@ std::optional<UnscrapedPort> find_unscraped_port(const Review& review,
                                                 "prometheus.io/port=" + port})
                                          .text()};
   if (is_headless(request.object)) return unscraped;
-  // Any other obstacle is one that the policy's author has added to the rule.
+  // Only a wrong port name remains to be explained. If the port matches, the Service fails a
+  // condition that the policy's author added on purpose.
   if (rule->ports.names.empty() || rule->ports.first_in(desired_annotations.ports()) != nullptr)
     return std::nullopt;
   unscraped.obstacle = "its port " + port + " is not " + rule->ports.words();
@@ -121,7 +123,8 @@ std::optional<NotSelectedReason> explain_unscraped_port(const Review& review,
 // annotations.
 void warn_of_unscraped_port(const Review& review, DesiredAnnotations& desired_annotations,
                             Decision& decision) {
-  // With a longer command, the policy hint would not fit in the 256 bytes of a warning.
+  // A warning has at most 256 bytes. With a longer command, the advice to edit the policy is left
+  // out.
   constexpr std::size_t max_command_bytes_with_policy_hint = 170;
   const kube::AdmissionRequest& request = review.request;
   if (review.phase != kube::Phase::validate || !review.has_writer() ||

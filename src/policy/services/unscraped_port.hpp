@@ -12,8 +12,9 @@
 
 namespace tempo_admission::policy {
 
-// Returns the reason and a hint for a report. Returns nullopt if the annotations are missing for
-// any other reason, such as an opt-out, or if the Service or a rule sets prometheus.io/scrape.
+// Explains why a Service with Tempo's HTTP port gets no Prometheus annotations, if the cause is the
+// port's name or that the Service is headless. Returns nullopt for any other cause, such as an
+// opt-out, and if the Service or a rule sets prometheus.io/scrape.
 [[nodiscard]] std::optional<NotSelectedReason> explain_unscraped_port(
     const Review& review, DesiredAnnotations& desired_annotations);
 

@@ -68,9 +68,9 @@ bool DesiredAnnotations::may_add(const ServiceRule& rule) const {
          (covers(rule.filter, kube::Operation::create) && becomes_load_balancer(request_));
 }
 
-// Returns whether the stored Service has one of the rule's annotations. If an update removes such
-// an annotation, the rule can put it back even if may_add() is false. A Service can opt out of the
-// rule's own annotations (`skipWhenAnnotation`), but not out of the common annotations.
+// Returns whether the stored Service has one of the rule's annotations, which the rule could
+// restore if the update removes it. That works even if may_add() is false. `skipWhenAnnotation`
+// opts a Service out of the rule's own annotations, but not out of `commonAnnotations`.
 bool DesiredAnnotations::may_put_back(const ServiceRule& rule) const {
   const auto is_stored = [&](const AnnotationRule& annotation) {
     return request_.old_object.annotations().contains(annotation.key);
@@ -109,12 +109,13 @@ void DesiredAnnotations::collect_common_annotations(std::size_t rule_index) {
 
 void DesiredAnnotations::add_if_key_is_free(const DesiredAnnotation& desired) {
   const std::string& key = desired.annotation->key;
-  // If the rule can neither add, refuse nor put back this annotation, later rules may have the key.
+  // Skips an annotation that this rule can neither add, enforce with `exact`, nor restore. A later
+  // rule may then set the same key.
   if (!desired.may_add && !desired.is_exact && !request_.old_object.annotations().contains(key))
     return;
   for (const DesiredAnnotation& earlier : effective_) {
-    // A rule that only warns or audits patches nothing, so it cannot take a key from an enforced
-    // rule. Both desired annotations are kept in that case.
+    // An earlier rule in `warn` or `audit` patches nothing, so it must not block an enforced rule
+    // from setting the same key. Both annotations are kept in that case.
     if (desired.is_enforced() && !earlier.is_enforced()) continue;
     if (earlier.annotation->key == key) return;
   }
@@ -128,8 +129,8 @@ bool DesiredAnnotations::contains_key(std::string_view key) const {
 
 Result<std::string> DesiredAnnotations::value_of(const DesiredAnnotation& desired) {
   const auto& [key, source] = *desired.annotation;
-  // An injected value comes from a file. If that file has not been read, the Service's present
-  // value is accepted.
+  // The value comes from a file. If that file has not been read, whatever value the Service has now
+  // counts as correct.
   if (const auto* injected = std::get_if<InjectedValue>(&source))
     return injected->is_known ? injected->value
                               : std::string(service_.annotations().find(key).value_or(""));

@@ -20,8 +20,8 @@
 
 namespace tempo_admission::policy {
 
-// This annotation is a special case for value_of() below. Its value must be the pods' port and not
-// the Service's, because Prometheus connects to the pods.
+// The port that Prometheus scrapes. A template in this annotation yields the pods' port and not the
+// Service's, because Prometheus connects to the pods.
 inline constexpr std::string_view scraped_port_key = "prometheus.io/port";
 
 // One annotation that one rule wants the Service to have.
@@ -45,13 +45,13 @@ class DesiredAnnotations {
  public:
   DesiredAnnotations(const Review& review, const kube::Object& service);
 
-  // Returns the rules that select the Service and have something to do in this write, in policy
-  // order.
+  // Returns the rules that select the Service, in policy order. A rule is left out if it can
+  // neither add, require nor restore an annotation in this write.
   [[nodiscard]] const std::vector<const ServiceRule*>& selecting_rules() const {
     return selecting_rules_;
   }
-  // Returns the desired annotations that determine the values. If several rules set the same key,
-  // the overridden ones are left out.
+  // Returns the annotations that the rules want the Service to have. If several rules set the same
+  // key, the overridden ones are left out.
   [[nodiscard]] const std::vector<DesiredAnnotation>& effective() const { return effective_; }
   // Returns the desired annotations of all rules with `required` or `exact`, whose keys must be
   // present. An annotation is listed here even if another rule determines its value.
