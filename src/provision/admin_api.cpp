@@ -21,8 +21,8 @@ std::string admin_url_path(AdminKind kind, const std::string& name = {}) {
          (name.empty() ? "" : '/' + client::percent_encoded(name));
 }
 
-// Returns the desired realms. If a realm is already stored, the fields that this program does not
-// know are preserved.
+// Returns the desired realms (tenant and cluster pairs) of an access policy. If a realm is already
+// stored, the stored fields that this program does not know are preserved.
 Json merge_realms(const Json& stored, Json desired_realms) {
   for (Json& realm : desired_realms)
     for (Json stored_realm : stored) {
@@ -68,7 +68,8 @@ Result<AdminObjects, Problem> AdminApi::list(AdminKind kind) const {
   return objects;
 }
 
-// The API does not document its status for a missing object, and it may be 500.
+// Any error status up to 500, except 429, counts as "does not exist". The API does not document its
+// status for a missing object, and may answer 500.
 Result<void, Problem> AdminApi::fetch_if_missing(AdminKind kind, const std::string& name,
                                                  AdminObjects& objects) const {
   if (name.empty() || objects.contains(name)) return {};

@@ -38,8 +38,8 @@ using tempo::DeclaredObjects;
 constexpr std::size_t max_admin_name = 64;
 constexpr std::size_t owner_digits = 8;
 constexpr std::size_t suffix_digits = 12;
-// The suffix of a token's name consists of this marker, a hash of the Secret's namespace, and
-// random digits. Tokens from earlier releases have only random digits.
+// The name of an issued token ends in hex digits: this marker, a hash of the namespace of the
+// token's Secret, and random digits. Earlier releases of this program used only random digits.
 constexpr std::string_view namespace_hash_marker = "00";
 
 std::string namespace_digits(const std::string& namespace_name) {
@@ -48,7 +48,8 @@ std::string namespace_digits(const std::string& namespace_name) {
   return std::string(namespace_hash_marker) + crypto::sha256_hex(namespace_name).substr(0, digits);
 }
 
-// Returns the part of a token's name that identifies the declaration that it was issued for.
+// Returns the part of an issued token's name that shows which ConfigMap declared the token. `owner`
+// is that ConfigMap's "NAMESPACE/NAME".
 std::string owner_marker(const std::string& owner) {
   return owner.empty() ? "_" : '_' + crypto::sha256_hex(owner).substr(0, owner_digits) + '_';
 }
@@ -116,7 +117,8 @@ bool has_disjoint_tenants(const DeclaredObjects::AccessPolicy& desired, const Js
          std::none_of(realms.begin(), realms.end(), is_still_declared);
 }
 
-// Removes the empty strings. A field that the user has not declared must be left unchanged.
+// Removes the fields whose value is "". The user has not declared them, so an update must leave
+// them unchanged.
 Json without_empty_fields(Json fields) {
   for (auto field = fields.begin(); field != fields.end();)
     field = *field == "" ? fields.erase(field) : std::next(field);
@@ -129,7 +131,8 @@ Json common_fields(const Declared& object) {
                                {"status", object.is_active ? "active" : "inactive"}});
 }
 
-// Omits the status, because an update must never reactivate a token.
+// Returns the token's fields for the admin API. The status is omitted, because an update must never
+// reactivate a token.
 Json token_fields(const DeclaredObjects::Token& token) {
   return without_empty_fields({{"display_name", token.display_name},
                                {"access_policy", token.access_policy},
@@ -160,9 +163,9 @@ class AdminPlanner {
   }
 
  private:
-  // Records the tokens that were issued for this declared token, with their access policies and
-  // tenants. The policy may forbid a declaration because it refers to other users' objects, but
-  // these objects are known to belong to this declaration.
+  // Remembers the tokens that were issued for the declared token `name`, with their access policies
+  // and tenants, as belonging to this ConfigMap. Access through these objects may be reduced even
+  // if our policy forbids the ConfigMap, for example because it refers to other users' objects.
   void record_owned_objects(const std::string& name) {
     const std::string own_prefix = token_prefix(name, state_.owner);
     for (auto token = state_.tokens.lower_bound(own_prefix);
@@ -178,9 +181,9 @@ class AdminPlanner {
     }
   }
 
-  // Deactivates an issued token if none of its tenants is still declared for it, so that its value
-  // never unlocks unrelated tenants. The stored access policy is the only record of the original
-  // tenants, so the update of that policy waits for the deactivation.
+  // Deactivates an issued token whose declared tenants have all been replaced, so that its secret
+  // value never gives access to unrelated tenants. Only the stored access policy still shows the
+  // original tenants, so the update of that access policy waits for the deactivation.
   void deactivate_tokens_of_other_tenants(const std::string& name) {
     const auto& declared_policy = find_declared_or_default(declared_.access_policies,
                                                            declared_.tokens.at(name).access_policy);
@@ -261,7 +264,8 @@ class AdminPlanner {
     if (!grant.end_reason.empty()) {
       for (const std::string& issued_name : active_tokens)
         plan_deactivation(issued_name, grant.end_reason);
-      // If the Secret is unreadable, it may refer to an active token that the API's list omits.
+      // An unreadable Secret may refer to an active token that the admin API's list omits. That
+      // token could not be deactivated, so the problem is reported.
       if (!secret && secret.error().retry != Retry::never)
         plan_.problems.push_back(as_tolerable(secret.error()));
       return;
@@ -288,8 +292,9 @@ class AdminPlanner {
                                          : find_blocking_token({token_kind.name, name}));
   }
 
-  // Removes from `active_tokens` the tokens that were issued for other namespaces. They are kept in
-  // sync with the declaration until the token is revoked, unless their names lack an owner marker.
+  // Handles tokens that were issued while the token's Secret was in a different namespace. They
+  // stay valid, and are removed from `active_tokens`. If a token's name shows that it was issued
+  // for this ConfigMap, it also keeps receiving the declared updates.
   void keep_tokens_of_other_namespaces(const std::string& name, const Secret& secret,
                                        std::set<std::string>& active_tokens) {
     for (const std::string& issued_name : std::set(active_tokens)) {
@@ -312,8 +317,9 @@ class AdminPlanner {
                : namespace_name == state_.own_namespace;
   }
 
-  // Tokens that this program issues have a suffix. A token with exactly the declared name comes
-  // from another tool, such as Grafana's provisioner.
+  // Returns the problem that a token is active, but its Secret lacks the value. This program adds a
+  // suffix to each name, so a token with exactly the declared name must come from another tool,
+  // such as Grafana's provisioner. That case gets its own hint.
   static Problem unknown_value_problem(const std::string& name, const Secret& secret,
                                        const std::set<std::string>& active_tokens) {
     Problem problem = missing_token_value_problem(name, secret);
@@ -335,8 +341,9 @@ class AdminPlanner {
   }
 
   // Returns the admin API's names of the active tokens that were issued for the declared token
-  // `name`. A name without an owner marker may belong to another declaration, so such a token
-  // counts only if our Secret refers to it or it has the declared access policy.
+  // `name`. A name normally includes a hash of the declaring ConfigMap. A token without that hash
+  // may belong to another ConfigMap, so it counts only if our Secret refers to it or it has the
+  // declared access policy.
   std::set<std::string> find_own_active_tokens(const std::string& name) const {
     const Secret secret = state_.secrets.at(name).value_or(Secret{});
     const std::set names_in_secret = {secret.stored_token, secret.pending_token,
@@ -406,8 +413,8 @@ class AdminPlanner {
                            std::move(waits_for)});
   }
 
-  // Returns the token's access policy if it is not yet as declared, or else "". The token must wait
-  // for that policy, or it might get too much access.
+  // Returns the token's access policy if that policy still has to be created or updated, or else
+  // "". The token must wait for that change, or it might get too much access.
   std::string find_pending_policy(const DeclaredObjects::Token& token) const {
     const std::string policy = Resource{policy_kind.name, token.access_policy}.text();
     return pending_subjects_.contains(policy) ? policy : "";
@@ -457,7 +464,8 @@ class AdminPlanner {
                               "set cluster in the declaration"});
   }
 
-  // Skips names that start with two underscores, because those objects are built into the API.
+  // Lists the active objects that exist in the admin API but are not declared. Names that start
+  // with two underscores are skipped, because those objects are built into the API.
   template <class Names>
   void report_undeclared(AdminKind kind, const AdminObjects& objects, const Names& declared_names) {
     for (const auto& [name, object] : objects)
@@ -469,10 +477,11 @@ class AdminPlanner {
   const DeclaredObjects& declared_;
   const AdminState& state_;
   std::chrono::sys_seconds now_;
-  std::set<std::string> pending_subjects_;  // The objects that are not yet as declared.
+  std::set<std::string> pending_subjects_;  // The objects that still need to be created or updated.
   std::set<std::string> owned_objects_;     // Our tokens, with their access policies and tenants.
   std::set<std::string> handled_tokens_;
-  std::set<std::string> deactivated_tokens_;  // Tokens that were issued for other tenants.
+  // Deactivated because all their tenants were replaced.
+  std::set<std::string> deactivated_tokens_;
   // Maps an object to a token that must be deactivated before the object changes.
   std::map<std::string, std::string> blocking_tokens_;
   Changes plan_;
@@ -480,7 +489,8 @@ class AdminPlanner {
 
 }  // namespace
 
-// A declared name cannot contain an underscore, so an issued name matches at most one prefix.
+// The prefix ends in "_" or "_HASH_", and a declared name cannot contain an underscore. So the name
+// of an issued token matches the prefix of at most one declared token.
 std::string token_prefix(const std::string& declared_name, const std::string& owner) {
   const std::string marker = owner_marker(owner);
   return crypto::shortened(declared_name, max_admin_name - marker.size() - suffix_digits) + marker;

@@ -62,8 +62,8 @@ Problem api_server_status_problem(const Resource& subject, unsigned status, cons
   return problem;
 }
 
-// Returns a problem if the response has no resourceVersion, because the Secret would otherwise
-// appear not to exist.
+// Copies the UID and resourceVersion from the API server's response into `secret`. A response
+// without a resourceVersion is a problem, because an empty version means "does not exist".
 Result<Secret, Problem> with_uid_and_version(Secret secret, const Json& object) {
   secret.uid = string_member(member(object, "metadata"), "uid");
   secret.version = string_member(member(object, "metadata"), "resourceVersion");
@@ -72,16 +72,16 @@ Result<Secret, Problem> with_uid_and_version(Secret secret, const Json& object) 
                                 std::string("check the URL of ") + api_server});
 }
 
-// Server-side apply has no precondition "must not exist", so a new Secret is sent with the
-// resourceVersion 1. The API server ignores the version when it creates an object, and no existing
-// object has that version.
+// Builds the Secret for a server-side apply that fails if another client has written it meanwhile.
+// Apply has no precondition "must not exist", so a new Secret is sent with resourceVersion 1. The
+// API server ignores that version on creation, and it conflicts with any existing object.
 Json build_secret_manifest(const Secret& secret, const Json& labels) {
   Json metadata = {{"name", secret.name},
                    {"labels", labels},
                    {"resourceVersion", secret.exists() ? secret.version : "1"}};
   if (secret.exists()) metadata["uid"] = secret.uid;
-  // Empty annotations are written too, because apply would not remove annotations that came with a
-  // copied Secret.
+  // Empty annotations are written too, to overwrite old values in a Secret that a user has copied.
+  // Server-side apply would keep those values if the keys were omitted.
   for (const auto& [key, value] : annotation_fields) metadata["annotations"][key] = secret.*value;
   Json manifest = {{"apiVersion", "v1"}, {"kind", "Secret"}, {"metadata", std::move(metadata)}};
   auto files = secret.narrowing_files;
@@ -95,9 +95,10 @@ Json build_secret_manifest(const Secret& secret, const Json& labels) {
   return manifest;
 }
 
-// Returns a merge patch that removes outdated narrowing files, or null if none is needed.
-// Server-side apply does not remove a key that another field manager also owns, as happens after a
-// restore from a backup. Such a file would keep granting access to a tenant.
+// Returns a merge patch that removes outdated access files, such as TOKEN.SCOPE.TENANT, from the
+// gateway's Secret, or null if there are none. Such a file would keep granting access to a tenant.
+// Server-side apply cannot remove it if another field manager also owns the key, as after a restore
+// from a backup.
 Json build_stale_file_removal_patch(const Secret& desired, const Json& stored) {
   Json patch;
   for (const auto& [key, value] : member(stored, "data").items())
@@ -173,7 +174,7 @@ std::optional<Problem> Cluster::check_limits_are_stored(const std::string& limit
   } else if (response->status != 404) {
     return api_server_status_problem(subject, response->status, "get");
   }
-  // Helm may have written the declaration but not yet the limits, so retry briefly.
+  // Helm may have stored the declared tenants but not yet their overrides, so retry briefly.
   return Problem{subject,
                  "it lacks the limits of the declaration, so an upgrade was only partly stored",
                  "correct what was refused, and upgrade again; until then only status: inactive "

@@ -21,8 +21,8 @@ struct StoredConfigMap {
   // uses.
   std::string json;
   ValuelessKeys valueless_keys;
-  // "NAME@DIGEST" of the ConfigMap with tenant limits that the chart rendered together with this
-  // one. It may be empty.
+  // Identifies the ConfigMap with the tenants' overrides that Helm rendered together with this one,
+  // as "NAME@DIGEST". It may be empty.
   std::string limits;
 };
 
@@ -36,9 +36,10 @@ class Cluster {
   [[nodiscard]] Result<StoredConfigMap, Problem> config_map_from_proposal(
       const Proposal& proposal) const;
 
-  // Returns a problem unless the cluster has the limits that `limits` ("NAME@DIGEST") refers to. A
-  // ConfigMap without a digest comes from an earlier chart or was written manually, and is
-  // accepted.
+  // Checks that the ConfigMap with the tenants' overrides from the same Helm upgrade is stored too,
+  // and returns a problem if not. `limits` identifies it as "NAME@DIGEST". A stored ConfigMap
+  // without a digest is accepted, because it comes from an earlier chart version or was written
+  // manually.
   [[nodiscard]] std::optional<Problem> check_limits_are_stored(const std::string& limits) const;
 
   // Fills in `secret` from the cluster. A missing Secret is not an error. A Secret without our

@@ -1,10 +1,11 @@
-// Plans the writes for the gateway back end. The password file alone determines which tokens are
-// valid.
+// Plans the writes for the gateway back end, where nginx checks tokens against a password file.
+// That file alone determines which tokens are valid.
 //
-// A password is issued for one resourceVersion of the password file. It may enter the file only in
-// the write that directly follows that version, or while every write since then has recorded the
-// version as pending for its token. After that, a password that is not in the file can never become
-// valid, whether it was revoked or never used, so its Secret can safely get a new one.
+// A revoked password must never become valid again. So each password is issued for one
+// resourceVersion of the password file, and may be added only by the next write of the file. A
+// write that does not add the password can extend that permission, by listing the version as
+// "pending" for the token. Once the permission lapses, a password that is not in the file can never
+// become valid, so its Secret can safely get a new one.
 //
 // During a rotation, the Secret keeps the old password and stores the new one in `next_password`
 // until the file has it, so the Secret always works. A Secret that moves to a new namespace gets an
@@ -33,7 +34,8 @@
 namespace tempo_admission::provision {
 namespace {
 
-// A user name lists all tenants of its token, so keeping every old name would take quadratic space.
+// A token gets a new user name whenever its tenants change. Each name lists all the tenants, so
+// keeping every old name would take quadratic space.
 constexpr std::size_t max_user_names = 10;
 constexpr std::size_t max_secret_bytes = 1'000'000;  // Kubernetes allows 1 MiB.
 constexpr std::size_t max_revoked_lines = 100;
@@ -53,28 +55,30 @@ std::size_t estimate_secret_bytes(const Secret& file) {
   return bytes;
 }
 
-// Returns the token's highest generation below `limit`, or 0.
+// Returns the token's highest generation (rotation number) in the password file that is below
+// `limit`, or 0 if there is none.
 int find_newest_generation(const Logins& logins, const std::string& token,
                            int limit = std::numeric_limits<int>::max()) {
   const auto last = std::make_reverse_iterator(logins.lower_bound({token, limit}));
   return last != logins.rend() && last->first.token == token ? last->first.generation : 0;
 }
 
-// Returns the time until which a replaced token value stays valid, or "" if that is unknown. The
-// declaration's oldValueUntil overrides a recorded time only for the value that the declared
-// rotation replaced.
-std::string find_overlap_deadline(const Logins& logins, const TokenValue& value,
+// Returns the time until which a token's old password stays valid after a rotation, or "" if that
+// is unknown. The declared `oldValueUntil` applies to the password that the declared rotation
+// replaced. Other old passwords keep the time that is stored in the password file, if there is one.
+std::string find_overlap_deadline(const Logins& logins, const TokenValue& password_id,
                                   const Grant& grant) {
-  const std::string& recorded = logins.lower_bound(value)->second.valid_until;
-  if (value.generation >= grant.generation || grant.old_value_until.empty()) return recorded;
-  const int newest = find_newest_generation(logins, value.token);
-  const bool is_declared = grant.generation == newest &&
-                           value.generation == find_newest_generation(logins, value.token, newest);
+  const std::string& recorded = logins.lower_bound(password_id)->second.valid_until;
+  if (password_id.generation >= grant.generation || grant.old_value_until.empty()) return recorded;
+  const int newest = find_newest_generation(logins, password_id.token);
+  const bool is_declared =
+      grant.generation == newest &&
+      password_id.generation == find_newest_generation(logins, password_id.token, newest);
   return is_declared || recorded.empty() ? grant.old_value_until : recorded;
 }
 
-// Returns whether `generation` is higher than the generation that a rollback went back to. Returns
-// false if no rollback is recorded.
+// Returns whether the user has raised the token's declared `generation` since a rollback lowered
+// it. Returns false if the password file shows no rollback.
 bool is_raised_after_rollback(const Login& newest, int generation) {
   int rolled_back_to = generation;
   std::from_chars(newest.rolled_back_generation.data(),
@@ -83,9 +87,10 @@ bool is_raised_after_rollback(const Login& newest, int generation) {
   return generation > rolled_back_to;
 }
 
-// After a rollback, the declared generation is lower than the real one, which the user cannot see.
-// A user who then raises it by one, with a past oldValueUntil, intends to end the current password.
-// The exception is a mere repetition of the rolled-back rotation, with the same time.
+// Returns whether the user wants to end the token's current password after a rollback. The declared
+// `generation` is then lower than the one in the password file, and the user cannot see that.
+// Raising it by one, with an `oldValueUntil` in the past, is therefore taken as a request to
+// revoke. It is not if the time equals that of the rolled-back rotation, which is merely repeated.
 bool should_revoke_current_value(const Logins& logins, const std::string& token,
                                  const Grant& grant) {
   const Login& newest = logins.lower_bound({token, find_newest_generation(logins, token)})->second;
@@ -94,8 +99,8 @@ bool should_revoke_current_value(const Logins& logins, const std::string& token,
          grant.old_value_until != newest.planned_overlap_end;
 }
 
-bool has_open_overlap_period(const Grant& grant, const TokenValue& value) {
-  return grant.generation == value.generation && !grant.old_value_until.empty() &&
+bool has_open_overlap_period(const Grant& grant, const TokenValue& password_id) {
+  return grant.generation == password_id.generation && !grant.old_value_until.empty() &&
          !grant.has_overlap_ended;
 }
 
@@ -127,19 +132,20 @@ class GatewayPlanner {
       : grants_(grants), file_(file), now_(now), stored_(read_passwords(file)) {}
 
   Changes plan(const TokenSecrets& secrets) && {
-    for (const auto& [value, login] : stored_.logins) keep_or_revoke_login(value, login);
+    for (const auto& [password_id, login] : stored_.logins)
+      keep_or_revoke_login(password_id, login);
     for (const auto& [token, secret] : secrets) plan_secret(token, secret);
     record_overlap_deadlines();
-    for (auto& [value, login] : desired_.logins) record_declared_rotation(value, login);
+    for (auto& [password_id, login] : desired_.logins) record_declared_rotation(password_id, login);
     plan_password_file_write();
     return std::move(plan_);
   }
 
  private:
-  // Revoking does not depend on the token's Secret, because the RBAC role may no longer allow
-  // reading it.
-  void keep_or_revoke_login(const TokenValue& value, Login login) {
-    const std::string& token = value.token;
+  // Decides whether one password in the gateway's file stays valid, and updates its user names. The
+  // token's Secret is not consulted, because the RBAC role may no longer allow reading it.
+  void keep_or_revoke_login(const TokenValue& password_id, Login login) {
+    const std::string& token = password_id.token;
     const auto found = grants_.find(token);
     if (found == grants_.end()) return add_revoke_action(token, "not declared");
     const Grant& grant = found->second;
@@ -149,36 +155,38 @@ class GatewayPlanner {
     if (std::ranges::none_of(login.users,
                              [&](const auto& user) { return shares_a_tenant(user, grant); }))
       return add_revoke_action(token, "none of its tenants is left");
-    if (is_outdated(value, grant))
-      return add_revoke_action(token,
-                               "old value, of generation " + std::to_string(value.generation));
-    const std::string current = format_user_name(value, grant);
+    if (is_outdated(password_id, grant))
+      return add_revoke_action(
+          token, "old value, of generation " + std::to_string(password_id.generation));
+    const std::string current = format_user_name(password_id, grant);
     auto& users = login.users;
     const bool is_new = users.back() != current;
     std::erase_if(users, [&](const auto& user) {
       return user == current || !shares_tenant_and_scope(user, grant);
     });
-    // Drop old user names, but never the first. A list over the limit shrinks by only one name per
-    // change, because clients may still use any of them.
+    // Makes room for the new user name by dropping old ones, but never the first. If the list is
+    // already longer than `max_user_names`, it shrinks by only one name per change, because clients
+    // may still use any of them.
     for (int dropped = 0; is_new && dropped < 2 && users.size() >= max_user_names; ++dropped)
       users.erase(users.begin() + 1);
     users.push_back(current);
     if (is_new) changes_.push_back({"update", {"token", token}, "user " + current});
-    desired_.logins[value] = std::move(login);
+    desired_.logins[password_id] = std::move(login);
   }
 
-  // Returns whether this token value must be revoked because of a rotation. An old value ends at
-  // its own deadline or at the deadline of the newest rotation, whichever is earlier. Both
-  // deadlines survive a rollback.
-  [[nodiscard]] bool is_outdated(const TokenValue& value, const Grant& grant) const {
-    if (value.generation < grant.generation && grant.has_overlap_ended) return true;
+  // Returns whether this password must be revoked because of a rotation. A replaced password ends
+  // at its own deadline or at the deadline of the newest rotation, whichever is earlier. Both
+  // deadlines are kept in the password file, so they survive a rollback.
+  [[nodiscard]] bool is_outdated(const TokenValue& password_id, const Grant& grant) const {
+    if (password_id.generation < grant.generation && grant.has_overlap_ended) return true;
     const Logins& logins = stored_.logins;
-    const int newest = find_newest_generation(logins, value.token);
-    if (should_revoke_current_value(logins, value.token, grant)) return true;
-    if (value.generation == newest) return false;
-    const std::string deadline = find_overlap_deadline(logins, value, grant);
-    if (deadline.empty()) return value.generation >= grant.generation;
-    const TokenValue previous{value.token, find_newest_generation(logins, value.token, newest)};
+    const int newest = find_newest_generation(logins, password_id.token);
+    if (should_revoke_current_value(logins, password_id.token, grant)) return true;
+    if (password_id.generation == newest) return false;
+    const std::string deadline = find_overlap_deadline(logins, password_id, grant);
+    if (deadline.empty()) return password_id.generation >= grant.generation;
+    const TokenValue previous{password_id.token,
+                              find_newest_generation(logins, password_id.token, newest)};
     return has_passed(deadline) || has_passed(find_overlap_deadline(logins, previous, grant));
   }
 
@@ -205,8 +213,8 @@ class GatewayPlanner {
                                              explain_why_not_rotated(newest),
                                              "write a higher generation to rotate it, or that one "
                                              "with a future oldValueUntil to keep its password"}));
-    const auto current_value = find_token_value_for_secret(newest, *secret);
-    if (current_value) return plan_existing_login(*current_value, grant, *secret);
+    const auto current_id = find_token_value_for_secret(newest, *secret);
+    if (current_id) return plan_existing_login(*current_id, grant, *secret);
     if (newest.generation < grant.generation)
       return plan_new_login({token, grant.generation}, *secret);
     const auto last = std::prev(desired_.logins.upper_bound({token, newest.generation, max_move}));
@@ -217,8 +225,9 @@ class GatewayPlanner {
     return secret.namespace_name == file_.namespace_name ? "" : secret.namespace_name;
   }
 
-  // Returns the token value of this generation that the Secret holds, once held or should hold.
-  // Returns nullopt if there is none, as when the token has just moved to the Secret's namespace.
+  // Finds which of the token's passwords of generation `first.generation` belongs to this Secret.
+  // Matches by the Secret's passwords, then by its former passwords, then by its namespace. Returns
+  // nullopt if none matches, as when the Secret has just moved to a new namespace.
   [[nodiscard]] std::optional<TokenValue> find_token_value_for_secret(const TokenValue& first,
                                                                       const Secret& secret) const {
     const std::string& token = first.token;
@@ -265,12 +274,13 @@ class GatewayPlanner {
     }
   }
 
-  // Activates the password in the Secret if it was issued for the current password file, or else
-  // issues a new one. A rotation's marker has the prefix "next ", so that a later run cannot
-  // mistake the old password for a newly issued one.
-  void plan_new_login(const TokenValue& value, Secret secret) {
-    const std::string& token = value.token;
-    const std::string user = format_user_name(value, grants_.at(token));
+  // Gives the token a working password, which takes two rounds. The first writes a new password
+  // into the Secret, and notes the password file's version in `issued_for_version`. The second adds
+  // the password to the file, if that version still matches. A rotation prefixes the version with
+  // "next ", so that a later run cannot mistake the old password for the new one.
+  void plan_new_login(const TokenValue& password_id, Secret secret) {
+    const std::string& token = password_id.token;
+    const std::string user = format_user_name(password_id, grants_.at(token));
     const bool rotates = !needs_login(token);
     const auto field = rotates ? &Secret::next_password : &Secret::password;
     const std::string issue_marker =
@@ -278,9 +288,9 @@ class GatewayPlanner {
     if (std::exchange(secret.issued_for_version, issue_marker) == issue_marker && file_.exists() &&
         !(secret.*field).empty() &&
         (rotates || shares_a_tenant(secret.username, grants_.at(token)))) {
-      desired_.logins[value] = {.hash = crypto::salted_sha1(secret.*field, token),
-                                .users = {user},
-                                .secret_namespace = namespace_to_record(secret)};
+      desired_.logins[password_id] = {.hash = crypto::salted_sha1(secret.*field, token),
+                                      .users = {user},
+                                      .secret_namespace = namespace_to_record(secret)};
       return changes_.push_back({"activate", {"token", token}, "user " + user});
     }
     const bool is_lost = !rotates && has_lost_password(secret, token);
@@ -289,16 +299,16 @@ class GatewayPlanner {
       retire_password(secret, secret.password, token);
       retire_password(secret, secret.next_password, token);
     }
-    const char* const verb = rotates && value.move == 0 ? "rotate" : "issue";
+    const char* const verb = rotates && password_id.move == 0 ? "rotate" : "issue";
     const Action action{verb, {"token", token}, secret.subject().text()};
     plan_.steps.push_back({.actions = {action},
                            .write = IssuePassword{std::move(secret), field},
                            .replaces_lost_password = is_lost});
   }
 
-  // A password leaves the file only through a revocation, unless the file itself is deleted or
-  // replaced. The file's revocation log distinguishes the two cases, as long as the log is not
-  // full.
+  // Returns whether the Secret's password is missing from the password file because that file was
+  // deleted or replaced. The only other cause is a revocation, which the file's revocation log
+  // would show. Returns false if the log is full, because the entry may have been dropped.
   [[nodiscard]] bool has_lost_password(const Secret& secret, const std::string& token) const {
     const bool may_have_been_revoked =
         file_.revocation_log.find(' ' + token + ": ") != std::string::npos ||
@@ -315,39 +325,42 @@ class GatewayPlanner {
            find_newest_generation(desired_.logins, token) == 0;
   }
 
-  // Stores the deadline of each old value in the password file, because the declaration has only
-  // the deadline of the latest rotation.
+  // Stores in the password file when each replaced password ends. The ConfigMap has that time only
+  // for the latest rotation.
   void record_overlap_deadlines() {
-    for (auto& [value, login] : desired_.logins)
-      if (value.generation != find_newest_generation(desired_.logins, value.token))
-        login.valid_until = find_overlap_deadline(desired_.logins, value, grants_.at(value.token));
+    for (auto& [password_id, login] : desired_.logins)
+      if (password_id.generation != find_newest_generation(desired_.logins, password_id.token))
+        login.valid_until =
+            find_overlap_deadline(desired_.logins, password_id, grants_.at(password_id.token));
   }
 
   // Stores the declared rotation in the password file, because a later run has no other way to
   // detect that a rotation was rolled back.
-  void record_declared_rotation(const TokenValue& value, Login& login) {
-    const Grant& grant = grants_.at(value.token);
+  void record_declared_rotation(const TokenValue& password_id, Login& login) {
+    const Grant& grant = grants_.at(password_id.token);
     const int declared = grant.declared_generation;
-    if (declared == 0 || value.generation != find_newest_generation(desired_.logins, value.token))
+    if (declared == 0 ||
+        password_id.generation != find_newest_generation(desired_.logins, password_id.token))
       return;
-    if (declared <= value.generation && is_raised_after_rollback(login, declared))
+    if (declared <= password_id.generation && is_raised_after_rollback(login, declared))
       changes_.push_back(
           {"update",
-           {"token", value.token},
-           explain_why_not_rotated(value) + "; write a higher one to replace its password"});
-    login.rolled_back_generation = declared < value.generation ? std::to_string(declared) : "";
-    if (has_open_overlap_period(grant, value) &&
-        (!login.planned_overlap_end.empty() || !stored_.logins.contains(value)))
+           {"token", password_id.token},
+           explain_why_not_rotated(password_id) + "; write a higher one to replace its password"});
+    login.rolled_back_generation =
+        declared < password_id.generation ? std::to_string(declared) : "";
+    if (has_open_overlap_period(grant, password_id) &&
+        (!login.planned_overlap_end.empty() || !stored_.logins.contains(password_id)))
       login.planned_overlap_end = grant.old_value_until;
   }
 
-  // Drops old user names until the Secret fits. An oversized Secret could not be written, and then
-  // no token could be revoked.
+  // Builds the password file's Secret, and drops old user names until it fits into 1 MiB. An
+  // oversized Secret could not be written, and then no token could be revoked.
   Secret render_within_size_limit() {
     Secret file = render_password_files(file_, desired_, grants_);
     for (std::size_t max_users = max_user_names;
          estimate_secret_bytes(file) > max_secret_bytes && max_users > 0; --max_users) {
-      for (auto& [value, login] : desired_.logins)
+      for (auto& [password_id, login] : desired_.logins)
         while (login.users.size() > max_users) login.users.erase(login.users.begin());
       file = render_password_files(file_, desired_, grants_);
       if (max_users == max_user_names)
@@ -357,8 +370,8 @@ class GatewayPlanner {
     return file;
   }
 
-  // The revocation log is stored by the same write that revokes, so it survives even if the run is
-  // killed and its output is lost.
+  // Appends the planned revocations to a log inside the password file's Secret. The same write
+  // revokes and logs, so the entry survives even if the run is killed and its output is lost.
   void record_revocations(Secret& file) const {
     for (const Action& change : changes_)
       if (change.verb == "revoke")
@@ -367,8 +380,8 @@ class GatewayPlanner {
                             max_revoked_lines);
   }
 
-  // Updates of the tokens' Secrets wait for the password file, because a new user name does not
-  // work until the file has it.
+  // Plans the write of the password file, if it changes, as the first step. Updates of the tokens'
+  // Secrets wait for it, because a new user name does not work until the file has it.
   void plan_password_file_write() {
     for (const auto& [token, version] : stored_.pending)
       if (needs_login(token)) desired_.pending[token] = version;

@@ -18,7 +18,7 @@ using tempo::DeclaredObjects;
 constexpr auto never = std::chrono::sys_seconds::max();
 
 // Returns the namespace that is declared for the token's Secret, or "" if there is none. A token
-// inherits its tenant's namespace only if its access policy has exactly one realm.
+// inherits its tenant's `secretNamespace` only if its access policy has exactly one realm (tenant).
 std::string declared_secret_namespace(const DeclaredObjects::Token& token,
                                       const DeclaredObjects& declared) {
   if (!token.secret_namespace.empty()) return token.secret_namespace;

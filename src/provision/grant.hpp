@@ -21,10 +21,11 @@ struct Grant {
   std::set<std::string> scopes;
   std::string end_reason;  // Why the token has ended: "inactive" or "expired". Otherwise empty.
   int generation = 1;
-  std::string old_value_until;     // An RFC 3339 time. Empty if there is no rotation.
+  // Until when (RFC 3339) the old password stays valid after a rotation. Empty without a rotation.
+  std::string old_value_until;
   bool has_overlap_ended = false;  // Whether old_value_until has passed.
-  // The generation in the declaration, even if the policy blocks the rotation. It is 0 if the
-  // declaration cannot be interpreted.
+  // The token's `generation` as the user wrote it, even if the policy blocks that rotation. It is 0
+  // if the declared tenants have an error.
   int declared_generation = 0;
 
   [[nodiscard]] bool is_usable() const { return end_reason.empty() && !tenants.empty(); }
@@ -40,13 +41,13 @@ template <class Object>
   return found == objects.end() ? active_and_empty : found->second;
 }
 
-// Resolves each declared token. The Secrets' names and namespaces must match those that the chart's
-// templates/_secrets.tpl puts into its RBAC roles.
+// Works out the tenants, scopes and Secret of each declared token. The Secrets' names and
+// namespaces must match those that the chart's templates/_secrets.tpl puts into its RBAC roles.
 [[nodiscard]] Grants resolve_grants(const tempo::DeclaredObjects& declared,
                                     const std::string& own_namespace, std::chrono::sys_seconds now);
 
-// Returns the tokens in this state of expiry, except those that are revoked anyway. The expiration
-// nearest to `now` comes first.
+// Returns the tokens that have expired, or that expire soon, depending on `expiry`. Inactive tokens
+// and tokens without an active tenant are left out. The expiration nearest to `now` comes first.
 [[nodiscard]] std::vector<ExpiringToken> find_tokens_by_expiry(
     tempo::Expiry expiry, const tempo::DeclaredObjects& declared, std::chrono::sys_seconds now);
 

@@ -15,13 +15,13 @@
 namespace tempo_admission::provision {
 namespace {
 
-// Later logins overwrite earlier ones, so each token ends up with its newest value. The last user
-// name of a login is the current one.
+// Returns the access that each token has according to the password file. `logins` is sorted by
+// generation, so a token's newest password wins. Its last user name encodes the current access.
 Grants current_grants_from_logins(const Logins& logins) {
   Grants grants;
-  for (const auto& [value, login] : logins) {
-    grants[value.token] = grant_from_user_name(login.users.back());
-    grants[value.token].generation = value.generation;
+  for (const auto& [password_id, login] : logins) {
+    grants[password_id.token] = grant_from_user_name(login.users.back());
+    grants[password_id.token].generation = password_id.generation;
   }
   return grants;
 }
@@ -32,8 +32,8 @@ void drop_inactive_tenants(Grant& current, const tempo::DeclaredObjects& raw_obj
   });
 }
 
-// Returns `grant` with the tenants and scopes of `current`. A declared rotation is ignored, unless
-// its oldValueUntil has passed: that still ends the old values.
+// Returns the declared `grant`, but with the tenants and scopes that the token has now. A declared
+// rotation is ignored, unless its `oldValueUntil` has passed and so revokes the old passwords.
 Grant limit_to_current_access(Grant current, Grant grant) {
   grant.tenants = std::move(current.tenants);
   grant.scopes = std::move(current.scopes);

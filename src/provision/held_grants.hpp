@@ -12,18 +12,20 @@
 
 namespace tempo_admission::provision {
 
-// Returns the grants to use if the declaration cannot be interpreted. A token loses access only if
-// it has expired, or if the declaration marks the token, its access policy or a tenant as inactive.
+// Returns each token's access for the case that the declared tenants have an error. A token keeps
+// its current access, unless it has expired or is declared inactive. Declaring its access policy or
+// one of its tenants inactive takes effect too.
 [[nodiscard]] Grants current_grants_minus_revoked(const Logins& logins,
                                                   const tempo::DeclaredObjects& raw_objects,
                                                   Grants grants);
 
-// Returns the grants to use if the policy forbids the declaration. Each token keeps the tenants and
-// scopes that are both in the password file and in its declared grant.
+// Returns each token's access for the case that the policy forbids the declared tenants. A token
+// keeps only the tenants and scopes that it has now and that are still declared.
 [[nodiscard]] Grants intersect_with_current_grants(const Logins& logins, const Grants& grants);
 
-// A Helm key without a value may have dropped tokens by mistake. Adds the current grant of each
-// such token to `grants`, without its inactive tenants, and returns a problem for each.
+// Keeps tokens valid that may have been dropped by a mistake in the Helm values, such as a bare
+// `tokens:`. Adds each such token's current access to `grants`, without inactive tenants. Returns a
+// problem for each of those tokens.
 [[nodiscard]] std::vector<Problem> keep_dropped_tokens(const Logins& logins,
                                                        const tempo::DeclaredObjects& declared,
                                                        const ValuelessKeys& keys, Grants& grants);

@@ -18,8 +18,8 @@ namespace {
 constexpr const char* narrowed_key = "narrowed.htpasswd";
 constexpr std::string_view pending_prefix = "# pending ";
 
-// The metadata of a login is stored in comment lines of the form "PREFIX NAME TEXT". The chart's
-// _rotations.tpl reads "# planned" and "# declared".
+// The metadata of a password is stored in comment lines of .htpasswd, such as "# until TOKEN TIME".
+// The chart's _rotations.tpl reads the lines "# planned" and "# declared".
 struct LoginComment {
   std::string_view prefix;
   std::string Login::* text;
@@ -34,21 +34,21 @@ std::string format_scopes(const Grant& grant) {
   return grant.scopes.contains("traces:read") ? "read-write" : "write";
 }
 
-std::string format_token_value(const TokenValue& value) {
-  if (value.generation <= 1 && value.move <= 0) return value.token;
-  return value.token + "-v" + std::to_string(value.generation) + '-' +
-         (value.move > 0 ? 'm' + std::to_string(value.move) + '-' : "");
+std::string format_token_value(const TokenValue& password_id) {
+  if (password_id.generation <= 1 && password_id.move <= 0) return password_id.token;
+  return password_id.token + "-v" + std::to_string(password_id.generation) + '-' +
+         (password_id.move > 0 ? 'm' + std::to_string(password_id.move) + '-' : "");
 }
 
 TokenValue parse_token_value(const std::string& name) {
   const auto version_start = name.rfind("-v");
-  TokenValue value{name.substr(0, version_start)};
-  if (version_start == std::string::npos) return value;
+  TokenValue password_id{name.substr(0, version_start)};
+  if (version_start == std::string::npos) return password_id;
   const char* const end = name.data() + name.size();
-  std::from_chars(name.data() + version_start + 2, end, value.generation);
+  std::from_chars(name.data() + version_start + 2, end, password_id.generation);
   if (const auto move = name.find("-m", version_start); move != std::string::npos)
-    std::from_chars(name.data() + move + 2, end, value.move);
-  return format_token_value(value) == name ? value : TokenValue{name};
+    std::from_chars(name.data() + move + 2, end, password_id.move);
+  return format_token_value(password_id) == name ? password_id : TokenValue{name};
 }
 
 Passwords parse_passwords(std::string_view text) {
@@ -90,12 +90,13 @@ Passwords read_passwords(const Secret& file) {
   const auto found = file.narrowing_files.find(narrowed_key);
   Logins narrowed;
   if (found != file.narrowing_files.end()) narrowed = parse_passwords(found->second).logins;
-  for (auto& [value, login] : passwords.logins) {
-    // The user names in .htpasswd come from a grant that has only grown, so sorting them by length
-    // puts the oldest first.
+  for (auto& [password_id, login] : passwords.logins) {
+    // Restores the order of the user names, oldest first. A name lists the token's tenants and
+    // scopes, and .htpasswd has only names to which access was added later, so older names are
+    // shorter.
     std::ranges::stable_sort(login.users, {}, &std::string::size);
-    if (narrowed.contains(value) && narrowed.at(value).hash == login.hash)
-      login = narrowed.at(value);
+    if (narrowed.contains(password_id) && narrowed.at(password_id).hash == login.hash)
+      login = narrowed.at(password_id);
   }
   read_login_comments(file.password_file, passwords.logins);
   return passwords;
@@ -107,12 +108,12 @@ Secret render_password_files(Secret file, const Passwords& passwords, const Gran
   file.narrowing_files.clear();
   for (const auto& [token, version] : passwords.pending)
     file.password_file.append(pending_prefix).append(token).append(" ").append(version) += '\n';
-  for (const auto& [value, login] : passwords.logins) {
-    const Grant& grant = grants.at(value.token);
+  for (const auto& [password_id, login] : passwords.logins) {
+    const Grant& grant = grants.at(password_id.token);
     for (const auto& [prefix, field] : login_comments)
       if (!(login.*field).empty())
-        file.password_file.append(prefix).append(format_token_value(value) + ' ' + login.*field) +=
-            '\n';
+        file.password_file.append(prefix).append(format_token_value(password_id) + ' ' +
+                                                 login.*field) += '\n';
     std::set<std::string> allowed_users;
     for (const std::string& user : login.users)
       if (is_within_grant(user, grant)) allowed_users.insert(user);
@@ -123,8 +124,8 @@ Secret render_password_files(Secret file, const Passwords& passwords, const Gran
       file.narrowing_files[narrowed_key] += user + ':' + login.hash + '\n';
     for (const std::string& scope : grant.scopes)
       for (const std::string& tenant : grant.tenants)
-        file.narrowing_files[format_token_value(value) + '.' + scope.substr(scope.find(':') + 1) +
-                             '.' + tenant] = "1";
+        file.narrowing_files[format_token_value(password_id) + '.' +
+                             scope.substr(scope.find(':') + 1) + '.' + tenant] = "1";
   }
   return file;
 }
@@ -134,8 +135,9 @@ bool is_narrowing_file(std::string_view key) {
   return key == narrowed_key || (parts.size() == 3 && (parts[1] == "read" || parts[1] == "write"));
 }
 
-std::string format_user_name(const TokenValue& value, const Grant& grant) {
-  return joined(grant.tenants, "|") + '.' + format_scopes(grant) + '.' + format_token_value(value);
+std::string format_user_name(const TokenValue& password_id, const Grant& grant) {
+  return joined(grant.tenants, "|") + '.' + format_scopes(grant) + '.' +
+         format_token_value(password_id);
 }
 
 Grant grant_from_user_name(std::string_view user) {

@@ -18,8 +18,11 @@
 namespace tempo_admission::provision {
 
 // Identifies one of the passwords of a token. nginx reads only the first line for a user name, so
-// each password needs different user names. After a rotation they end in TOKEN-vGENERATION-, which
-// is not a valid token name, and after a move to another namespace in TOKEN-vGENERATION-mMOVE-.
+// each password needs its own user names, and they end differently:
+//
+//   TOKEN                    the first password
+//   TOKEN-vGENERATION-       after a rotation; the final dash makes it an invalid token name
+//   TOKEN-vGENERATION-mMOVE- after the token's Secret has moved to another namespace
 struct TokenValue {
   std::string token;
   int generation = 1;
@@ -27,20 +30,20 @@ struct TokenValue {
   auto operator<=>(const TokenValue&) const = default;
 };
 
-// The password file's data for one TokenValue. It has several user names if the token's tenants or
-// scopes have changed.
+// The password file's data for one password of a token. There are several user names if the token's
+// tenants or scopes have changed, because a user name encodes both.
 struct Login {
   std::string hash;
   std::vector<std::string> users;  // Oldest first.
-  // The RFC 3339 time at which this value ends, if a rotation has replaced it.
+  // The RFC 3339 time at which this password expires, if a rotation has replaced it.
   std::string valid_until = {};
   // The namespace of the token's Secret. Empty if it is the password file's namespace, or was not
   // recorded.
   std::string secret_namespace = {};
-  // The oldValueUntil of the rotation that created this value, if that time was still in the
-  // future.
+  // The `oldValueUntil` of the rotation that created this password, if that time was then still in
+  // the future. It identifies the rotation if the user repeats it after a rollback.
   std::string planned_overlap_end = {};
-  // The declared generation, if it is lower than this value's generation, as after a rollback.
+  // The `generation` in the ConfigMap, if a rollback has made it lower than this password's.
   std::string rolled_back_generation = {};
   bool operator==(const Login&) const = default;
 };
@@ -48,13 +51,14 @@ using Logins = std::map<TokenValue, Login>;
 
 struct Passwords {
   Logins logins;
-  // Maps each token that has no login yet to the file version for which its password may be issued.
+  // Tokens that are waiting for a password. Each maps to the password file's resourceVersion for
+  // which the password must have been issued.
   std::map<std::string, std::string> pending;
 };
 
 [[nodiscard]] Passwords read_passwords(const Secret& file);
-// Returns the Secret with its files rewritten from `passwords`. Every login must have a grant. A
-// user name that exceeds its grant is left out of .htpasswd.
+// Returns the Secret with its files rewritten from `passwords`. `grants` must have an entry for
+// each token. A user name with a tenant or scope that its token has lost is left out of .htpasswd.
 [[nodiscard]] Secret render_password_files(Secret file, const Passwords& passwords,
                                            const Grants& grants);
 
@@ -62,7 +66,7 @@ struct Passwords {
 [[nodiscard]] bool is_narrowing_file(std::string_view key);
 
 // Returns, for example, "team-a|team-b.read.grafana".
-[[nodiscard]] std::string format_user_name(const TokenValue& value, const Grant& grant);
+[[nodiscard]] std::string format_user_name(const TokenValue& password_id, const Grant& grant);
 
 // Returns the tenants and scopes that a user name encodes. Both are empty if the name does not have
 // the form TENANTS.SCOPE.TOKEN.

@@ -25,8 +25,8 @@ struct IssuePassword {
   Secret secret;
   std::string Secret::* field = &Secret::password;
 };
-// Records a new pending token name in the Secret unless it has one, creates that token in the admin
-// API, and stores its value in the Secret.
+// Issues a token through the admin API in three steps: stores the new token's name in the Secret as
+// pending (unless one is pending already), creates the token, and stores its value in the Secret.
 struct IssueToken {
   Secret secret;
   std::string prefix;  // The new name is this prefix plus `token_random_bytes` random bytes in hex.
@@ -48,12 +48,14 @@ using Write = std::variant<WriteSecret, IssuePassword, IssueToken, CreateObject,
 struct Step {
   std::vector<Action> actions;  // Never empty.
   Write write;
-  std::string waits_for = {};   // An object that must first read back as declared.
-  bool grants_nothing = false;  // If set, the step runs even if the policy forbids the declaration.
+  // If set, the step is skipped until this object, such as "tenant shop", is as declared.
+  std::string waits_for = {};
+  // The step adds no access, so it may run even if the policy forbids the declared tenants.
+  bool grants_nothing = false;
   bool replaces_lost_password = false;
 
-  // Returns whether the step may reduce access, so that somebody could have too much until it is
-  // done.
+  // Returns whether the step may take access away. If such a step fails, somebody may keep access
+  // that they should have lost.
   [[nodiscard]] bool may_reduce_access() const {
     const auto* const secret_write = std::get_if<WriteSecret>(&write);
     return secret_write != nullptr ? !secret_write->secret.password_file.empty()
@@ -102,8 +104,9 @@ struct Changes {
        Retry::briefly});
 }
 
-// `secrets` must have entries only for usable grants, and must have been read before `file`. If it
-// is empty, the plan makes all revocations but issues nothing.
+// Plans the writes of the gateway's password file (`file`) and of the tokens' Secrets. `secrets`
+// must have entries only for usable grants, and must have been read before `file`. If `secrets` is
+// empty, the plan makes all revocations but issues nothing.
 [[nodiscard]] Changes plan_gateway(const Grants& grants, const TokenSecrets& secrets,
                                    const Secret& file, std::chrono::sys_seconds now);
 
@@ -113,14 +116,15 @@ struct AdminState {
   AdminObjects tenants;
   AdminObjects access_policies;
   AdminObjects tokens;
-  // The API's cluster if there is exactly one and a default is needed, or else "".
+  // The default cluster for tenants that declare none: the admin API's only cluster. It is "" if
+  // the API does not have exactly one, or if no default is needed.
   std::string only_cluster;
   TokenSecrets secrets;  // The Secret of every grant. It must be read after the list of tokens.
 };
 
-// In the admin API, the name of a declared token is this prefix plus twelve hex digits. Tokens from
-// the first release have the prefix for an empty `owner`, which does not identify their
-// declaration.
+// In the admin API, the name of a declared token is this prefix plus twelve hex digits. The prefix
+// includes a hash of `owner`, the declaring ConfigMap. This program's first release omitted that
+// hash; pass an empty `owner` to get the prefix of such tokens.
 [[nodiscard]] std::string token_prefix(const std::string& declared_name, const std::string& owner);
 inline constexpr std::size_t token_random_bytes = 3;
 [[nodiscard]] bool is_issued_name_with_prefix(const std::string& prefix, const std::string& name);

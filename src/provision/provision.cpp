@@ -34,8 +34,8 @@ constexpr std::chrono::milliseconds longest_pause{5000};
 constexpr int brief_attempts = 4;
 constexpr std::size_t max_named_actions = 10;
 
-// A run either applies its plan, or only plans. Only the latter can have a Proposal, which may be
-// null.
+// A run either applies its changes (`Applying`) or only previews them. A preview uses the ConfigMap
+// in the Proposal, or the stored ConfigMap if the pointer is null.
 struct Applying {};
 using Purpose = std::variant<Applying, const Proposal*>;
 
@@ -52,9 +52,9 @@ Changes with_problem(const Result<Changes, Problem>& changes, const Problem& pro
   return plan;
 }
 
-// One provisioning run. A single loop handles everything that needs another try: a server that is
-// not ready, a conflict, a step that waits for another, and reading back a write. So one object's
-// failure never holds up the others.
+// One provisioning run, which repeats rounds of reading, planning and writing. This one loop
+// handles every retry: a server that is not ready, a conflict, a step that waits for another, and
+// confirming a write. So one object's failure never holds up the others.
 class Run {
  public:
   Run(const Settings& settings, const policy::Policy& policy, const Dependencies& dependencies,
@@ -71,8 +71,8 @@ class Run {
     while (run_round() && dependencies_.pause(pause)) pause = std::min(2 * pause, longest_pause);
     // Blocked steps come first, so that their causes appear last, where readers of the log look.
     outcome_.problems.insert(outcome_.problems.begin(), blocked_.begin(), blocked_.end());
-    // The deadline may cut off a round that was only a retry. The previous round's problems then
-    // still decide the result.
+    // The last round may have failed to read only because the deadline cut it short. If an earlier
+    // round found problems, those decide the result, and the read failure is tolerated.
     if (read_problem_) read_problem_->is_tolerable = !outcome_.problems.empty();
     if (read_problem_) outcome_.problems.push_back(*read_problem_);
     outcome_.could_read = !read_problem_;
@@ -126,8 +126,9 @@ class Run {
     return should_continue && is_applying();
   }
 
-  // Reads the ConfigMap again after planning. Otherwise a run with an outdated declaration could
-  // see the tokens that a newer run has issued, and revoke them.
+  // Reads the current state and plans the changes. The plan is discarded if the ConfigMap has
+  // changed meanwhile. Otherwise this run could revoke tokens that a concurrent run has just issued
+  // for the changed ConfigMap.
   Result<Changes, Problem> read_plan() {
     const auto before = read_config_map();
     if (!before) return tl::unexpected(before.error());
@@ -158,10 +159,12 @@ class Run {
     return surveyor.plan_everything(declared_);
   }
 
-  // Used when the declaration cannot be applied in full. The steps in `allowed` run first. Once
-  // they are done, this returns the other steps that grant no access, and lists the rest in
-  // `problem` as held back. If nothing is held back, the problem is tolerable, because a failed run
-  // would make Helm roll the revocations back.
+  // Plans a round in which the declared tenants cannot be applied in full, for the reason in
+  // `problem`. The revocations in `allowed` run first. Once they are done, the remaining steps run
+  // only if they grant no access, and the others are listed in `problem` as held back.
+  //
+  // If nothing is held back, the problem is tolerable. A failed run would make Helm roll back,
+  // which would undo the revocations.
   Changes hold_back_other_changes(const Result<Changes, Problem>& allowed, Problem problem,
                                   const Surveyor& surveyor) const {
     if (!allowed || !allowed->steps.empty()) return with_problem(allowed, problem);
@@ -199,8 +202,8 @@ class Run {
     attempts_.clear();
   }
 
-  // Returns true if a request was sent. The step is reported as a problem until a later round reads
-  // its effect back.
+  // Executes the step unless it is blocked or was given up, and returns true if a request was sent.
+  // Even a successful step is listed as a problem, until a later round sees its effect.
   bool try_step(const Step& step) {
     const Action& first = step.actions.front();
     const std::string key = first.verb + first.subject.text() + first.detail;
@@ -248,9 +251,10 @@ class Run {
   std::string version_;  // The resourceVersion of the ConfigMap that declared_ was read from.
   tempo::DeclaredObjects declared_;
   std::string refusal_;             // Why no token may be issued from declared_, or empty.
-  bool is_only_forbidden_ = false;  // The policy is the only reason for refusal_.
+  bool is_only_forbidden_ = false;  // declared_ is valid, and only the policy forbids it.
   ValuelessKeys valueless_keys_;
-  std::string required_limits_;  // The limits that must be stored before declared_ is applied.
+  // "NAME@DIGEST" of the overrides ConfigMap that must be stored before declared_ is applied.
+  std::string required_limits_;
   std::map<std::string, Attempts> attempts_;
   std::vector<Problem> blocked_;         // The steps that the last round did not try.
   std::optional<Problem> read_problem_;  // Why the last round could not make a plan.

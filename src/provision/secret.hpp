@@ -22,7 +22,8 @@ struct Secret {
   std::string password = {};
   std::string next_password = {};  // A rotation's new password, until the password file has it.
   std::string password_file = {};
-  // The narrowing files (see password_file.hpp), by their key in the Secret.
+  // The gateway's extra files for tokens that have lost a tenant or scope, by their key in the
+  // Secret. See password_file.hpp.
   std::map<std::string, std::string> narrowing_files = {};
   std::string revocation_log = {};  // The password file's log of recent revocations, one per line.
 
@@ -31,8 +32,9 @@ struct Secret {
   // The hashes of the most recently replaced passwords, one per line.
   std::string former_hashes = {};
 
-  // For the admin API: the names of the token whose value is in `password`, of a token that may
-  // have been created but is not stored yet, and of a token whose value will never be stored.
+  // The names of up to three tokens in the admin API. `stored_token` has its value in `password`.
+  // `pending_token` may have been created, but its value is not stored yet. `abandoned_token` will
+  // never have its value stored, and must be deactivated.
   std::string stored_token = {};
   std::string pending_token = {};
   std::string abandoned_token = {};

@@ -34,8 +34,8 @@ Changes plan_gateway_keeping_dropped_tokens(const tempo::DeclaredObjects& declar
   return plan;
 }
 
-// `compute_grants` receives the password file's logins, and must return grants that do not exceed
-// them.
+// Plans changes of the gateway's password file that can only reduce access. `compute_grants`
+// receives the file's logins, and must not give any token more access than it has there.
 template <class GrantsFunction>
 Result<Changes, Problem> plan_within_current_grants(const tempo::DeclaredObjects& declared,
                                                     const Surveyor& surveyor,
@@ -83,7 +83,8 @@ Result<AdminState, Problem> read_admin_state(const tempo::DeclaredObjects& decla
   return state;
 }
 
-// An object that cannot be fetched is treated as absent, which never leads to a harmful write.
+// Reads the admin API's objects and the tokens' Secrets, and plans the changes. An object that
+// cannot be fetched is treated as absent, which never leads to a harmful write.
 Result<Changes, Problem> read_and_plan_admin_api(const tempo::DeclaredObjects& declared,
                                                  const Grants& grants, const Surveyor& surveyor) {
   auto state = read_admin_state(declared, surveyor.admin);
@@ -149,9 +150,9 @@ Result<Changes, Problem> Surveyor::plan_revocations(tempo::DeclaredObjects raw_o
     return plan_within_current_grants(raw_objects, *this, [&](const Logins& logins) {
       return current_grants_minus_revoked(logins, raw_objects, grants);
     });
-  // The policy may have refused the declaration because it refers to other users' tenants and
-  // access policies. So those objects are not changed, and are not used as evidence that a token is
-  // ours.
+  // With the admin API, only tokens that have ended are handled. The declared tenants and access
+  // policies may be another user's, which could be why our policy refused them. So they are neither
+  // changed nor used as evidence that a token is ours.
   std::erase_if(grants, [](const auto& grant) { return grant.second.end_reason.empty(); });
   if (grants.empty()) return Changes{};
   tempo::DeclaredObjects ended_objects;

@@ -22,16 +22,16 @@ struct Surveyor {
   std::chrono::sys_seconds now;
   ValuelessKeys valueless_keys;
 
-  // Returns an error only if nothing can be planned. Problems with single objects are part of the
-  // plan.
+  // Plans all changes that the declared tenants need. Returns an error only if nothing can be
+  // planned. Problems with single objects are part of the plan.
   [[nodiscard]] Result<Changes, Problem> plan_everything(
       const tempo::DeclaredObjects& declared) const;
   // Plans only the gateway's password file, so that an unreadable token Secret cannot delay a
   // revocation.
   [[nodiscard]] Result<Changes, Problem> plan_password_file(
       const tempo::DeclaredObjects& declared) const;
-  // Plans only the revocation of inactive and expired tokens. This is used if the declaration has
-  // an error, or its limits are not stored.
+  // Plans only the revocation of inactive and expired tokens. This is used if the declared tenants
+  // have an error, or if the ConfigMap with their overrides is not stored yet.
   [[nodiscard]] Result<Changes, Problem> plan_revocations(tempo::DeclaredObjects raw_objects) const;
   // Like plan_revocations(), but at the gateway also revokes the access that the declaration has
   // removed. This is used if the declaration is valid, but the policy forbids it.

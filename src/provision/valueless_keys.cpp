@@ -43,9 +43,10 @@ ValuelessKeys parse_valueless_keys(std::string_view names) {
           .tokens = is_listed("tokens")};
 }
 
-// Dropping an entry of tenantsByName also drops its access policies and its tenant. A token can
-// therefore have come from `tokens` only if its name does not look generated, its tenant is still
-// declared, or `access_policies` has no value either.
+// A token is either generated from `tenantsByName` or listed in `tokens`, and this function guesses
+// which. If `tenantsByName` was dropped, the token's access policy and tenant are gone too. So the
+// token may come from `tokens` if its name does not look generated, if its tenant is still
+// declared, or if `access_policies` was dropped as well.
 std::optional<Problem> check_dropped_token(const ValuelessKeys& keys, const std::string& token,
                                            const Grant& current,
                                            const tempo::DeclaredObjects& declared) {

@@ -22,9 +22,9 @@ struct ValuelessKeys {
 // Parses a comma-separated list of key names.
 [[nodiscard]] ValuelessKeys parse_valueless_keys(std::string_view names);
 
-// Returns a problem if one of the keys may have dropped `token`, which is no longer declared but
-// still has the grant `current`. templates/_declaration.tpl makes the same check on the stored
-// declaration.
+// `token` still has the access `current`, but is no longer declared. Returns a problem if the cause
+// may be a Helm key without a value, such as a bare `tokens:`. The chart's
+// templates/_declaration.tpl makes the same check on the stored ConfigMap.
 [[nodiscard]] std::optional<Problem> check_dropped_token(const ValuelessKeys& keys,
                                                          const std::string& token,
                                                          const Grant& current,

@@ -11,8 +11,8 @@
 
 namespace tempo_admission::provision {
 
-// On success, returns text to append to the action's detail in the audit log, which is usually
-// empty.
+// Sends the write to Kubernetes or the admin API. On success, returns extra text for the audit log,
+// such as ", as NAME" for an issued token. That text is usually empty.
 [[nodiscard]] Result<std::string, Problem> execute_write(const Write& write, const Cluster& cluster,
                                                          const AdminApi& admin);
 

@@ -20,13 +20,14 @@ struct Settings {
   std::string namespace_name;  // The namespace of the ConfigMap and of the password file's Secret.
   std::string config_map;
   std::string password_secret = "tempo-gateway-htpasswd";
-  // Revoke but never issue tokens, as if the declaration had an error.
+  // Only revoke tokens and never issue any, as if the ConfigMap of declared tenants had an error.
   bool is_revoke_only = false;
-  bool is_rollback = false;  // If set, changes that the policy blocks are a tolerable problem.
+  // Set during a rollback. Changes that the policy blocks are then reported as a tolerable problem.
+  bool is_rollback = false;
 };
 
-// A ConfigMap that is not stored in the cluster. No webhook has checked it, so only plan() accepts
-// a Proposal.
+// A ConfigMap of declared tenants that is not stored in the cluster yet. No webhook has checked it,
+// so it can be previewed with plan(), but not applied.
 struct Proposal {
   std::map<std::string, std::string> labels, annotations, data;
 };
@@ -34,15 +35,15 @@ struct Proposal {
 // Sends one request with the caller's credentials.
 using Send = std::function<Result<client::Response, client::Failure>(client::Request)>;
 
-// The external effects of a run, which the caller supplies.
+// Callbacks through which a provisioning run does all its I/O and reads the clock.
 struct Dependencies {
   Send kubernetes;
   Send admin_api;  // Used only with Backend::admin_api.
   std::function<std::chrono::sys_seconds()> now;
   // Sleeps for about the given time. Returns false at once if the deadline would pass.
   std::function<bool(std::chrono::milliseconds)> pause;
-  // Called for each action after its request, with the declaration's hash. `problem` is null on
-  // success.
+  // Logs an action after its request was sent. `hash` is the SHA-256 of the declared tenants, and
+  // `problem` is null on success.
   std::function<void(const Action&, const std::string& hash, const Problem* problem)> audit;
   // Called with the reason when the current state cannot be read, before the run tries again.
   std::function<void(const Problem&)> on_read_retry;

@@ -25,7 +25,8 @@ struct Action {
   std::string detail = {};
 };
 
-// How long a run retries after a problem. `briefly` is for responses that may merely be stale.
+// How long provisioning retries after a problem. `briefly` allows a few attempts, for a response
+// that may merely be out of date.
 enum class Retry : std::uint8_t { never, briefly, until_deadline };
 
 struct Problem {
@@ -33,22 +34,24 @@ struct Problem {
   std::string message;
   std::string hint = {};
   Retry retry = Retry::never;
-  // True if the problem only withholds new access, and nobody keeps access that should have ended.
+  // True if the problem only delays new access. False if somebody may keep access that should have
+  // been revoked.
   bool is_tolerable = false;
 };
 
-// A token that has expired or will expire soon. This is not a Problem, because that would fail the
-// run.
+// A token that has expired or will expire soon. It is reported separately from the Problems, so
+// that it does not fail the run.
 struct ExpiringToken {
   std::string name;
   std::set<std::string> tenants;
   std::string expiration;  // RFC 3339
 };
 
-// The state that the run saw in its last round, and the passwords that it has replaced.
+// The result of a provisioning run. A run repeats rounds of reading, planning and writing, and most
+// members describe the last round.
 struct Outcome {
   std::string hash;                            // SHA-256 of the declaration, or "" if never read.
-  std::vector<policy::Finding> findings = {};  // From the check of the declaration.
+  std::vector<policy::Finding> findings = {};  // From validating the declared tenants.
   std::vector<Action> actions = {};            // The actions that remain to be done.
   // Objects that are active in the admin API but not declared. They are left alone.
   std::vector<Resource> undeclared = {};
@@ -58,7 +61,7 @@ struct Outcome {
   // The tokens that got a new password, because the password in their Secret was missing from the
   // password file.
   std::vector<std::string> replaced_passwords = {};
-  // True if a token in `undeclared` was once issued for this declaration.
+  // True if `undeclared` includes a token that an earlier run issued for this same ConfigMap.
   bool has_undeclared_own_token = false;
   // False if the last round could not read the current state. The last problem then gives the
   // reason.
