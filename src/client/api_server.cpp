@@ -39,15 +39,16 @@ Result<std::string> next_page_token(std::string_view envelope) {
   kube::JsonReader reader;
   const auto list = reader.read({envelope});
   const kube::JsonValue items = list.value_or(kube::JsonValue())["items"];
-  // The objects have been removed from `items`, so any remaining item is invalid. Go writes an
-  // empty list as null.
+  // ListSplitter has removed all objects from `items`, so a valid list is empty here. null is valid
+  // too, because Go writes an empty list as null.
   if (items.is(kube::JsonType::array) ? items.size_hint() > 0 : !items.is(kube::JsonType::null))
     return failure("the answer is not a complete Kubernetes list");
   return std::string((*list)["metadata"]["continue"].string_or_empty());
 }
 
-// Returns the `continue` token from the body of a 410 Gone response, which resumes the listing in
-// the server's newest state. Returns "" if there is none, and the listing then starts over.
+// The API server answers 410 Gone if a `continue` token has expired. Returns the replacement token
+// from that response's body, which resumes the listing in the server's newest state. Returns "" if
+// there is no replacement, and the listing then starts over.
 std::string continue_token_after_expiry(std::string_view status) {
   kube::JsonReader reader;
   const kube::JsonValue metadata = reader.read({status}).value_or(kube::JsonValue())["metadata"];

@@ -45,7 +45,7 @@ using Tcp = net::ip::tcp;
 using Parser = http::response_parser<http::basic_dynamic_body<boost::beast::flat_buffer>>;
 
 constexpr std::uint32_t head_limit_bytes = 64U << 10;
-constexpr std::size_t max_header_bytes = 60U << 10;  // Beast throws at 64 KiB
+constexpr std::size_t max_header_bytes = 60U << 10;  // Beast throws if a header reaches 64 KiB.
 constexpr std::size_t read_chunk_bytes = 64U << 10;
 constexpr unsigned too_many_requests = 429;
 constexpr int max_retries = 10;
@@ -120,7 +120,7 @@ class HttpClient::Connection {
     ErrorCode error;
     if (!ca_file.empty())
       tls_.load_verify_file(ca_file, error);
-    else if (url_.uses_tls)  // Parsing the system's certificates takes longer than a small scan.
+    else if (url_.uses_tls)  // Plain HTTP skips the system's CAs, because parsing them is slow.
       tls_.set_default_verify_paths(error);
     if (error) return failure(ca_file + ": cannot read CA certificates: " + error.message());
     SSL_CTX_set_verify(tls_.native_handle(), SSL_VERIFY_PEER, nullptr);
@@ -175,7 +175,8 @@ class HttpClient::Connection {
     return run_until_deadline([&](auto handler) { start(stream_->next_layer(), handler); });
   }
 
-  // An idle connection is readable only if the server has closed it.
+  // Returns whether the previous request's connection is still open. The server sends nothing on an
+  // idle connection, so a readable socket means that the server has closed it.
   bool is_reusable() {
     if (!stream_ || input_.size() > 0) return false;
     pollfd socket{.fd = stream_->next_layer().native_handle(), .events = POLLIN, .revents = 0};
@@ -242,7 +243,7 @@ class HttpClient::Connection {
   Result<Response, Failure> read_response(const Request& request) {
     Parser parser;
     parser.header_limit(head_limit_bytes);
-    // drain_parsed_body() enforces the size limit instead.
+    // Turns off Beast's limit on the body size, because drain_parsed_body() enforces its own.
     parser.body_limit(std::numeric_limits<std::uint64_t>::max());
     parser.skip(request.method == "HEAD");
     Response response;

@@ -10,10 +10,12 @@
 
 namespace tempo_admission::client {
 
-// etcd stores at most 1.5 MiB per object, and JSON escaping can turn one byte into six.
+// The largest JSON that is accepted for one object. etcd stores at most 1.5 MiB per object, and
+// JSON escaping can turn one byte into six.
 inline constexpr std::size_t object_limit_bytes = 10U << 20;
 
-// Tracks only brackets and strings. Invalid JSON is detected later, when the pieces are parsed.
+// Finds where each list item ends by tracking only brackets and strings. Invalid JSON is detected
+// later, when the caller parses the items.
 class ListSplitter {
  public:
   using Visitor = std::function<Result<void>(std::string_view item)>;

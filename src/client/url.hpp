@@ -16,7 +16,7 @@ struct Url {
   std::string prefix;  // The URL's path without a trailing slash. It may be empty.
 };
 
-// An error message never includes the URL, which may contain a password.
+// Parses an http:// or https:// URL. Errors never quote the URL, which may contain a password.
 [[nodiscard]] Result<Url> parse_url(std::string_view text);
 
 // True for the characters that need no escape anywhere in a URL (RFC 3986).

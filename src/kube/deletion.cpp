@@ -42,7 +42,8 @@ bool gains_owner(const AdmissionRequest& request) {
   return false;
 }
 
-// managedFields, resourceVersion and generation are ignored because the API server writes them.
+// The comparison ignores managedFields, resourceVersion and generation, because the API server
+// changes those fields itself.
 bool only_serves_deletion(const AdmissionRequest& request) {
   if (request.operation != Operation::update) return false;
   const JsonValue before = request.old_object.metadata();

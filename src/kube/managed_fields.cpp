@@ -15,7 +15,8 @@
 namespace tempo_admission::kube {
 
 std::vector<FieldManager> find_field_managers(const Object& object, FieldPath path) {
-  // The API server keeps at most ten managers for Update operations, and merges older ones.
+  // Bounds the size of the result. Real objects rarely have this many managers, because the API
+  // server keeps at most ten for Update operations.
   constexpr std::size_t max_managers = 32;
   std::vector<FieldManager> managers;
   for (const auto& [index, entry] : object.metadata()["managedFields"]) {

@@ -16,8 +16,8 @@ namespace tempo_admission::client {
 // account's token is never sent to an explicit `url`.
 struct ClusterAccess {
   std::string url;
-  std::string token_file;  // If `url` is set, an empty name means that no token is sent.
-  std::string ca_file;     // If `url` is set, an empty name means the system's CAs.
+  std::string token_file;  // With an explicit `url`, leave this empty to send no token.
+  std::string ca_file;     // With an explicit `url`, leave this empty to use the system's CAs.
   PlainHttp plain_http = PlainHttp::refused;
   // ApiServer ignores `kubeconfig` and `context`. The caller uses them to start `kubectl proxy`.
   std::string kubeconfig;

@@ -34,7 +34,7 @@ struct Header {
 
 struct Request {
   std::string method = "GET";
-  std::string target;  // the path and query after the URL's prefix; see percent_encoded()
+  std::string target;  // The path and query after the URL's prefix, already percent-encoded.
   std::vector<Header> headers = {};
   std::string body = {};
   std::size_t max_response_bytes = 8U << 20;  // The size limit for Response::body.
@@ -74,10 +74,13 @@ class HttpClient {
   HttpClient& operator=(HttpClient&&) noexcept;
   ~HttpClient();
 
-  // Returns a Response for every HTTP status except redirects, which are failures. Like client-go,
-  // retries up to ten times within the deadline: any request after a 429, and a GET also after a
-  // 5xx with Retry-After or after the connection was closed without a response. Connecting times
-  // out after 30 s. DNS lookups are limited only by the timeouts of the system's resolver.
+  // Returns a Response for every HTTP status except redirects, which are failures.
+  //
+  // Like client-go, retries up to ten times within the deadline. Any request is retried after a
+  // 429. A GET is also retried after a 5xx with Retry-After, or if the connection closed without a
+  // response.
+  //
+  // Connecting times out after 30 s. DNS lookups have only the timeouts of the system's resolver.
   [[nodiscard]] Result<Response, Failure> send(const Request& request, Deadline deadline);
 
  private:

@@ -14,9 +14,9 @@ namespace tempo_admission::crypto {
 // Returns `name` if it fits in `max_size`, or else a prefix followed by a hash of the whole name.
 [[nodiscard]] std::string shortened(std::string_view name, std::size_t max_size);
 
-// Returns a password hash in the format "{SSHA}...". It is the only salted hash in nginx that is
-// fast enough to check on every request. A fast hash is safe for random passwords, which cannot be
-// brute-forced.
+// Returns a password hash for nginx, in the format "{SSHA}...". Of nginx's salted hashes, only this
+// one is fast enough to check on every request. A fast hash is safe here, because the passwords are
+// random and so cannot be brute-forced.
 [[nodiscard]] std::string salted_sha1(std::string_view password, std::string_view salt);
 
 // Fails if OpenSSL does not provide SHA-1. Call this function before the first salted_sha1().

@@ -8,8 +8,9 @@ namespace tempo_admission::kube {
 // True if an update gives the object an owner that the stored one did not have.
 [[nodiscard]] bool gains_owner(const AdmissionRequest& request);
 
-// Returns whether an update changes only finalizers or owner references, without adding an owner.
-// Deletions wait for such updates. Returns false for an update that changes nothing at all.
+// Returns whether an update changes finalizers or owner references and nothing else, and adds no
+// owner. Kubernetes needs such updates in order to finish a deletion. Returns false for an update
+// that changes nothing at all.
 [[nodiscard]] bool only_serves_deletion(const AdmissionRequest& request);
 
 }  // namespace tempo_admission::kube

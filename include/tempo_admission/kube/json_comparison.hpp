@@ -9,12 +9,12 @@
 
 namespace tempo_admission::kube {
 
-// Compares two values deeply. Objects with many members are equal only if their members are in the
-// same order, as they are when the API server serializes both.
+// Compares two values deeply. To keep the time linear, objects with more than 24 members must also
+// have their members in the same order. That holds if the API server serialized both.
 [[nodiscard]] bool are_equal(JsonValue left, JsonValue right);
 
-// Compares two objects, skipping the `ignored` keys. If an object has many members, all members are
-// compared in order and `ignored` has no effect.
+// Compares two objects, skipping the `ignored` keys. If an object has more than 24 members, all
+// members are compared in order and `ignored` has no effect.
 [[nodiscard]] bool have_same_members(JsonValue left, JsonValue right,
                                      std::initializer_list<std::string_view> ignored = {});
 

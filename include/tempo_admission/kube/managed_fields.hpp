@@ -12,9 +12,9 @@
 
 namespace tempo_admission::kube {
 
-// One entry of managedFields. Its strings point into the object. The operation is part of a
-// manager's identity, because `kubectl apply --server-side` and `kubectl rollout undo` use the same
-// name.
+// One entry of managedFields. Its strings point into the object. A manager is identified by name
+// and operation together, because `kubectl apply --server-side` and `kubectl rollout undo` both use
+// the name "kubectl".
 struct FieldManager {
   std::string_view name;
   std::string_view operation;

@@ -12,8 +12,8 @@
 
 namespace tempo_admission::server {
 
-// A wake-up signal with a deadline. Use it only on the worker's thread. Other threads may only call
-// the function that ringer() returns.
+// Lets a coroutine sleep until another thread wakes it, or until a deadline. Use the object only on
+// the worker's thread. Other threads may only call the function that ringer() returns.
 class Bell {
  public:
   Bell(const Executor& executor, Clock::time_point deadline) : timer_(executor, deadline) {
