@@ -42,9 +42,9 @@ constexpr std::size_t max_tenant_list_bytes = 3000;
 // A suggested confirmation expires after this time.
 constexpr std::chrono::days confirmation_lifetime{7};
 
-// Returns whether the retention shrinks within the range that the entry confirms. An entry for 30d
-// to 7d also covers 30d to 14d, and 14d to 7d. A cut may come in such steps, because the overrides
-// and tempo.yaml are written one after the other.
+// Returns whether the old and the new retention are both within the range that the suppression
+// confirms. A suppression for "30d to 7d" also covers 30d to 14d, and 14d to 7d. One intended cut
+// can take two such steps, because the overrides and tempo.yaml are written one after the other.
 bool is_within_confirmed_range(const Suppression& entry, const LossCause& cause) {
   const auto lowest_confirmed = retention_in(entry.new_value);
   return cause.before->is_known() && lowest_confirmed && cause.after->number >= *lowest_confirmed &&
@@ -59,10 +59,10 @@ bool has_known_new_retention(const LossCause& cause) {
 bool matches_new_value(const std::string& text, const LossCause& cause) {
   // A retention may be a Go duration, such as "48h".
   if (has_known_new_retention(cause) && parse_go_duration(text) == cause.after->number) return true;
-  // Any value may be written as the refusal suggests, such as "2d".
+  // Any value may be spelled as in the suppression that the webhook suggests, such as "2d".
   if (text == suggested_new_value(cause)) return true;
-  // A suggestion can cover several settings, such as a bucket and its prefix. The value of the
-  // cause's own setting is enough.
+  // The suggested value can be a digest of several settings, such as a bucket and its prefix. A
+  // value for only the setting that causes this loss is accepted too.
   return text == new_value_of_setting(cause);
 }
 
@@ -84,15 +84,16 @@ bool matches_affected_tenant(const Suppression& entry, const LossCause& cause) {
   if (confirms_one_edit)
     return entry.tenants.empty() ? cause.edited_tenant.empty()
                                  : is_one_of(cause.edited_tenant, entry.tenants);
-  // The entry permits any loss for the tenants that match its globs. Truncating the name bounds the
-  // work of matching.
+  // Without a `newValue`, the suppression permits any loss for the tenants that match its globs.
+  // The name is truncated to bound the cost of matching.
   return entry.tenants.empty() ||
          matches_any(entry.tenants, cause.tenant.substr(0, max_tenant_bytes));
 }
 
-// Returns whether the entry confirms that the setting becomes a variable, such as ${RETENTION}. The
-// review of the ConfigMap cannot see the variable's value, and offers an entry with the new value
-// "unknown". The later review of the workload sees the value, and must accept the same entry.
+// Returns whether the suppression confirms that the setting becomes a variable, such as
+// ${RETENTION}. When the ConfigMap is reviewed, the variable's value is not visible, so the user is
+// told to confirm `newValue: unknown`. When the workload is reviewed later, the value is visible,
+// but the same suppression must still work.
 bool confirms_variable(const Suppression& entry, const LossCause& cause) {
   const bool is_variable_with_known_value = cause.after->is_from_literal;
   return is_variable_with_known_value && entry.code == code::change_not_known.code &&
@@ -108,9 +109,9 @@ bool confirms_values(const Suppression& entry, const LossCause& cause) {
          confirms_variable(entry, cause);
 }
 
-// Returns the `newValue` for a confirmation that cannot quote the change, as when the values are
-// hidden. It is a digest of the written contents: "write-0123456789ab", or "rollout-0123456789ab"
-// for a workload.
+// Returns a `newValue` that identifies a change by a digest of the written contents, for use when
+// the changed values cannot be quoted. Examples are "write-0123456789ab" and, for a workload,
+// "rollout-0123456789ab".
 std::string format_write_digest(const char* prefix, const ChangeContext& context) {
   constexpr std::size_t digits = 12;
   return prefix + context.digest_of_write.substr(0, digits);
@@ -122,8 +123,9 @@ bool confirms_write(const Suppression& entry, const LossCause& cause,
   if (context.digest_of_write.empty() || entry.code != finding_code_of(cause)) return false;
   // Fast path: both digest formats contain a hyphen, so a value without one cannot match.
   if (entry.new_value.find('-') == std::string::npos) return false;
-  // A workload's digest leaves out the volumes, so that one entry serves all of Tempo's components.
-  // That digest therefore cannot confirm a change of volumes.
+  // A "rollout-" digest cannot confirm a change of volumes, because it does not cover them. They
+  // are left out so that all of Tempo's workloads have the same digest, and need only one
+  // confirmation.
   const bool has_matching_digest =
       entry.new_value == format_write_digest("write-", context) ||
       (entry.new_value == format_write_digest("rollout-", context) && !cause.is_about_volume());
@@ -165,8 +167,8 @@ bool confirms_loss_cause(const Suppression& entry, const LossCause& cause,
           confirms_removal(entry, cause, context));
 }
 
-// Adds the edited tenants to the confirmation, unless their names are hidden. Returns how many
-// names were omitted because the list would get too long.
+// Lists the tenants whose overrides were edited in `entry.tenants`, except names that must not be
+// printed. Returns how many further names did not fit into the list.
 std::size_t add_edited_tenants(std::span<const LossCause> causes, Suppression& entry) {
   std::size_t bytes = 0;
   std::size_t omitted_count = 0;
@@ -181,8 +183,8 @@ std::size_t add_edited_tenants(std::span<const LossCause> causes, Suppression& e
   return omitted_count;
 }
 
-// Adds the new value to the entry. A retention also gets its old value, unless that value is hidden
-// or the loss is only a possibility.
+// Sets the suppression's `newValue`. For a certain cut of a retention, also sets `oldValue`,
+// provided that the old retention may be printed.
 void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry) {
   const LossCause& first_cause = causes.front();
   const auto hides_old_value = [](const LossCause& cause) { return cause.hidden.before; };
@@ -278,8 +280,8 @@ void offer_confirmation(std::span<const LossCause> causes, ConfirmationStyle sty
   if (context.now)
     entry.until = std::chrono::floor<std::chrono::days>(*context.now) + confirmation_lifetime;
   const std::size_t omitted_count = add_edited_tenants(causes, entry);
-  // The digest of a fetched tenant entry is never shown, because anybody could use it to guess the
-  // entry's values.
+  // A removal is confirmed by a digest of the removed overrides, but only if the request itself
+  // contains them. The digest of fetched overrides would let anybody guess their values.
   const auto is_visible_removal = [&](const LossCause& cause) {
     return is_caused_by_entry_removal(cause, context) && !hides_edited_tenant(cause) &&
            !context.has_fetched_entries;

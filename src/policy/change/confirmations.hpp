@@ -27,9 +27,9 @@ namespace tempo_admission::policy {
   return cause.is_certain() ? code::change_loses_traces.code : code::change_not_known.code;
 }
 
-// Returns whether the change edits the overrides of a tenant whose name must not be printed. A name
-// is hidden if the webhook knows it only from a ConfigMap that it fetched, which the sender of the
-// request may have no right to read.
+// Returns whether the change edits the overrides of a tenant whose name must not be printed. That
+// is the case if the webhook knows the name only from a ConfigMap that it fetched, because the
+// sender of the request may have no right to read that ConfigMap.
 [[nodiscard]] inline bool hides_edited_tenant(const LossCause& cause) {
   return cause.hidden.tenant && cause.edited_tenant == cause.tenant;
 }
@@ -38,8 +38,8 @@ namespace tempo_admission::policy {
 [[nodiscard]] const Suppression* find_confirmation(const LossCause& cause, const Model& model,
                                                    const ChangeContext& context);
 
-// Returns how many confirmations in the namespace owners' ConfigMap would cover the cause, but have
-// expired.
+// Counts the expired confirmations that match the cause. Only the ConfigMap in which a namespace's
+// owners confirm losses is searched, and not the policy.
 [[nodiscard]] std::size_t count_expired_confirmations(const LossCause& cause, const Model& model,
                                                       const ChangeContext& context);
 
@@ -47,9 +47,9 @@ namespace tempo_admission::policy {
 // and "14d". `by_digest` uses a digest of the written contents, for values that cannot be printed.
 enum class ConfirmationStyle : bool { by_values, by_digest };
 
-// Builds the narrowest confirmation of these causes, for the user to copy. Stores it in the finding
-// in two formats: as YAML for the policy, and as KEY=VALUE pairs for the namespace owners'
-// ConfigMap.
+// Suggests the narrowest suppression that would let these losses pass, for the user to copy. Stores
+// it in the finding in two formats: as YAML for the policy, and as KEY=VALUE pairs for the
+// ConfigMap in which a namespace's owners confirm losses.
 void offer_confirmation(std::span<const LossCause> causes, ConfirmationStyle style,
                         const ChangeContext& context, Finding& finding);
 

@@ -16,8 +16,9 @@ void strip_endpoint_suffix(std::string& text, std::string_view suffix) {
   if (text.ends_with(suffix)) text.resize(text.size() - suffix.size());
 }
 
-// A bucket's name is unique across Amazon's regions, so their hosts all count as one store.
-// GovCloud is excluded, because it has a separate namespace of buckets.
+// Returns whether the host is a regional endpoint of Amazon S3. All regions count as one store,
+// because a bucket's name is unique across them. GovCloud is excluded, because it has separate
+// bucket names.
 bool is_amazon_s3(const std::string& host) {
   return host.starts_with("s3.") && host.ends_with(".amazonaws.com") &&
          host.find("-gov-") == host.npos;
@@ -60,7 +61,8 @@ EndpointScope scope_of_endpoint(std::string_view endpoint) {
       host.starts_with("127."))
     return EndpointScope::unknown;
   const std::string_view domain = host.substr(host.rfind('.') + 1);
-  // The three private forms are SERVICE.NAMESPACE, an IP address and a private domain.
+  // A host is private to the cluster if it is SERVICE.NAMESPACE, an IP address, or in a private
+  // domain.
   const bool is_private = std::ranges::count(host, '.') < 2 || is_digit(domain.front()) ||
                           is_one_of(domain, {"internal", "lan", "local"});
   return is_private ? EndpointScope::cluster : EndpointScope::global;

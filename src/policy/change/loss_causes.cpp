@@ -31,8 +31,9 @@ std::string_view reason_value_is_unknown(const Setting& before, const Setting& a
   return after.is_known() ? before.missing : after.missing;
 }
 
-// Returns the cause for a changed setting. No review can see the value of a variable, or the data
-// at an endpoint or on a volume. Such a change counts as a certain loss under `strictUpdates`.
+// Returns the possible or certain loss from a changed setting. Some changes can never be proved
+// harmless, because the webhook cannot see a variable's value, or the data at an endpoint or on a
+// volume. The policy option `strictUpdates` treats those changes as certain losses.
 LossCause cause_for_changed_setting(Kind kind, const Setting& before, const Setting& after) {
   LossCause cause{.kind = kind,
                   .before = &before,
@@ -52,8 +53,9 @@ bool is_known_to_be_unset(const Setting& setting) {
   return setting.is_known() && setting.text.empty();
 }
 
-// Returns the setting's value, or "$" if the value is unknown or comes from a variable. Only a
-// workload's review can resolve a variable, and a ConfigMap's review must get the same text.
+// Returns the setting's value, or "$" if the value is unknown or comes from a variable. Even a
+// resolved variable gives "$", so that the review of a workload gets the same text as the review of
+// its ConfigMap, which cannot resolve variables.
 std::string_view text_without_variables(const Setting& setting) {
   const bool is_resolved_variable = setting.is_from_literal;
   if (!setting.is_known() || is_resolved_variable) return "$";
@@ -74,7 +76,8 @@ bool have_same_block_retention(const TenantBlock* before, const TenantBlock* aft
   return before->retention->is_same(*after->retention);
 }
 
-// Returns the name that sorts first in two sorted lists. At least one of the lists has a block.
+// Returns the tenant name that sorts first in either list. Both lists are sorted, and at least one
+// is not empty.
 std::string_view smallest_tenant_name(std::span<const TenantBlock> old_blocks,
                                       std::span<const TenantBlock> new_blocks) {
   if (old_blocks.empty()) return new_blocks.front().tenant;
@@ -82,7 +85,8 @@ std::string_view smallest_tenant_name(std::span<const TenantBlock> old_blocks,
   return std::min(old_blocks.front().tenant, new_blocks.front().tenant);
 }
 
-// Removes and returns the first block if it is this tenant's. Returns null otherwise.
+// Removes and returns the first element of `blocks` if it holds this tenant's overrides. Returns
+// null otherwise.
 const TenantBlock* pop_tenant_block(std::string_view tenant, std::span<const TenantBlock>& blocks) {
   if (blocks.empty() || blocks.front().tenant != tenant) return nullptr;
   const TenantBlock* first = &blocks.front();
@@ -90,7 +94,8 @@ const TenantBlock* pop_tenant_block(std::string_view tenant, std::span<const Ten
   return first;
 }
 
-// Collects the causes of loss between two states, which it borrows.
+// Compares Tempo's settings before and after a change, and collects the ways in which traces are
+// lost. It borrows both sets of settings.
 class LossCauseFinder {
  public:
   LossCauseFinder(const RetentionAndStorage& before, const RetentionAndStorage& after,
@@ -131,8 +136,8 @@ class LossCauseFinder {
 
   bool add_if_backend_changed() {
     if (!add_if_changed(Kind::storage, before_.backend, after_.backend)) return false;
-    // Setting a first backend is not a loss. So removing the backend must count as a possible loss,
-    // or two writes could move the storage unnoticed.
+    // Removing the backend counts as a possible loss. Otherwise a user could move the storage
+    // unnoticed in two writes: remove the backend, and then set another as if it were the first.
     if (is_known_to_be_unset(after_.backend)) {
       mark_uncertain(causes_.back(), "no backend is set");
       causes_.back().evidence.add(Evidence::certain_if_strict);
@@ -140,9 +145,9 @@ class LossCauseFinder {
     return true;
   }
 
-  // Adds a cause if the address (a bucket with parts such as a prefix, or a local path) changes,
-  // and returns whether it did so. If no bucket was set, filling in an empty part loses nothing. If
-  // a bucket was set, even adding a prefix moves the storage.
+  // Adds a cause if the storage address changes, and returns whether it did so. The address is a
+  // local path, or a bucket with further settings such as a prefix. Once a bucket is set, even
+  // adding a prefix moves the storage. Until then, empty settings can be filled in without a loss.
   bool add_if_address_changed() {
     const bool had_no_bucket = is_known_to_be_unset(before_.address.front());
     for (std::size_t i = 0; i < std::min(before_.address.size(), after_.address.size()); ++i) {
@@ -254,9 +259,9 @@ class LossCauseFinder {
     return std::ranges::find(causes_, &after, &LossCause::after) != causes_.end();
   }
 
-  // Either the compactor or the backend worker deletes old traces, and tempo.yaml can set a
-  // retention for each. Without the pod's flags, it is only a guess which module runs and which is
-  // idle. This compares the retention that applies if the guess is wrong.
+  // Compares the retention of the module that is presumed to be idle, in case it does run. Old
+  // traces are deleted by either the compactor or the backend worker, and tempo.yaml can set a
+  // retention for each. Without the pod's flags, it is only a guess which of the two runs.
   void compare_idle_module_retention() {
     const bool was_module_guessed = before_.may_idle_module_run;
     if (!was_module_guessed) return;
@@ -270,8 +275,8 @@ class LossCauseFinder {
     mark_uncertain(causes_.back(), "it is not known whether backend workers run");
   }
 
-  // Compares each tenant that has a block before or after the change. Both lists are sorted by
-  // name, so they are walked together as in a merge.
+  // Compares the retention of each tenant that has overrides before or after the change. Both lists
+  // are sorted by name, so they are walked together as in a merge.
   void compare_named_tenants() {
     std::span<const TenantBlock> old_blocks = before_.blocks;
     std::span<const TenantBlock> new_blocks = after_.blocks;
@@ -297,7 +302,7 @@ class LossCauseFinder {
                       const TenantBlock* new_block) {
     const Setting& before = before_.retention_for_block(old_block);
     const Setting& after = after_.retention_for_block(new_block);
-    // A name that a gateway replaces with an ID has no traces stored under it.
+    // If a gateway replaces this name with an ID, no traces are stored under the name.
     if (!may_get_shorter(before, after) || before_.replaced_names.contains(std::string(name)))
       return;
     LossCause& cause =
@@ -305,8 +310,8 @@ class LossCauseFinder {
     cause.affects = name.empty() ? LossCause::AffectedTenants::without_overrides
                                  : LossCause::AffectedTenants::tenant;
     cause.tenant = name;
-    // The loss is attributed to an edit of the tenant's own block, or else to an edit of "*" if the
-    // tenant has no block.
+    // Find the edit that caused the loss: an edit of the tenant's own overrides, or of the wildcard
+    // "*" if the tenant has no overrides.
     const TenantBlock* wildcard = after_.find_tenant_block("*");
     if (!have_same_block_retention(old_block, new_block))
       cause.edited_tenant = name;
@@ -332,8 +337,9 @@ class LossCauseFinder {
     const bool sees_all_blocks = unread_reason.empty();
     if (sees_all_blocks) return;
 
-    // An unread tenant's block may set no retention. A block inherits nothing from "*" or from the
-    // defaults, so the retention of the compactor or backend worker then applies.
+    // The unread file may have a tenant whose overrides set no retention. Such a tenant inherits
+    // nothing from "*" or from the defaults, and gets the retention of the compactor or backend
+    // worker. So that retention is compared too.
     const TenantBlock without_retention;
     const Setting& before = before_.retention_for_block(&without_retention);
     const Setting& after = after_.retention_for_block(&without_retention);
@@ -373,9 +379,8 @@ std::vector<LossCause> find_loss_causes(const RetentionAndStorage& before,
   return LossCauseFinder(before, after, namespace_name).find_causes();
 }
 
-// tempo.yaml and the overrides file may be in two ConfigMaps, each the other's neighbour. The
-// caller then compares twice: the reviewed ConfigMap `alone`, and both ConfigMaps `together`. This
-// merges the two results.
+// Merges the results of two comparisons: of the reviewed ConfigMap `alone`, and of that ConfigMap
+// `together` with its neighbour, the ConfigMap that holds Tempo's other file.
 std::vector<LossCause> merge_neighbour_causes(std::vector<LossCause> alone,
                                               const std::vector<LossCause>& together,
                                               NeighbourTrust trust) {
@@ -385,8 +390,8 @@ std::vector<LossCause> merge_neighbour_causes(std::vector<LossCause> alone,
     if (!cause.is_about_retention()) return false;
     // An uncertain loss of retention is decided by the comparison that saw both files.
     if (!cause.is_certain()) return true;
-    // The webhook does not refuse harmful edits of an unguarded neighbour, so such a neighbour
-    // cannot prove a change harmless.
+    // An unguarded neighbour cannot prove the change harmless, because the webhook would not refuse
+    // a later edit of the neighbour that makes the loss real.
     if (trust == NeighbourTrust::unguarded) return false;
     // If both files together show no loss from a shorter default, no tenant uses that default.
     return is_default_retention_cut(cause) && !subjects_together.contains(cause.subject());

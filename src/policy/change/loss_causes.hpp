@@ -37,8 +37,8 @@ struct LossCause {
     tenant,                       // Only the tenant in `LossCause::tenant` is affected.
     without_overrides,            // All tenants that have no overrides are affected.
     overrides_without_retention,  // Tenants whose overrides set no retention are affected.
-    // Tenants are affected if they have no overrides, or overrides without a retention. Comparisons
-    // never produce this value. It is only used to format a message that two findings share.
+    // This is the union of the previous two. It is only used to word a message that two findings
+    // share, and no comparison of settings produces it.
     all_without_retention
   };
 
@@ -48,8 +48,8 @@ struct LossCause {
   const Setting* after = nullptr;
   // The reason why the loss is uncertain, or empty if the loss is certain.
   std::string_view missing = {};
-  // The facts that decide whether the write is refused or only gets a warning. An example is "only
-  // the neighbour shows the loss".
+  // The facts that decide whether the write is refused or only gets a warning, such as "the write
+  // reverts the previous change".
   EvidenceSet evidence = {};
   // The new storage settings, if the storage certainly moves. Only a digest of this string is
   // printed, which lets the user confirm a move to exactly this location.
@@ -62,13 +62,13 @@ struct LossCause {
   std::string_view edited_tenant = {};
   bool removes_overrides = false;    // The edit removes all overrides of `edited_tenant`.
   bool adds_overrides = false;       // The edit adds overrides for a tenant that had none.
-  Position block_position = {};      // Locates the overrides that apply after the change.
+  Position block_position = {};      // The position of the tenant's overrides after the change.
   bool lasts_until_restart = false;  // The loss ends once the pods read the new tempo.yaml.
   bool is_of_new_tenant = false;     // The change adds the tenant, so it should have no traces yet.
   // The loss occurs only if Tempo 2 reads the new tempo.yaml, which was written for Tempo 3.
   bool is_only_in_tempo_2 = false;
-  // Marks the parts that the webhook knows only from a ConfigMap that it fetched. Any pod can call
-  // the webhook, so no response may show those parts.
+  // Says which values must be kept out of messages. A value is hidden if the webhook knows it only
+  // from a ConfigMap that it fetched, because any pod can call the webhook and read the response.
   struct Hidden {
     bool before = false;
     bool after = false;
@@ -86,8 +86,9 @@ struct LossCause {
   [[nodiscard]] bool is_about_volume() const {
     return kind == Kind::volume || kind == Kind::claims;
   }
-  // Return whether a message may mention that the tenant's entry was added or removed. For a hidden
-  // tenant, even the existence of an entry must not be revealed.
+  // These return whether a message may say that the tenant's overrides were added or removed. If
+  // the tenant's name must be kept secret (`hidden.tenant`), so must the existence of its
+  // overrides.
   [[nodiscard]] bool shows_added_entry() const { return adds_overrides && !hidden.tenant; }
   [[nodiscard]] bool shows_removed_entry() const {
     return removes_overrides && edited_tenant == tenant && !hidden.tenant;
@@ -104,16 +105,17 @@ struct LossCause {
                                                       const RetentionAndStorage& after,
                                                       std::string_view namespace_name = {});
 
-// A neighbour ConfigMap is guarded if the webhook will refuse any edit of it that loses traces.
-// Only then can a review rely on the neighbour's current contents.
+// Says whether a review can rely on the current contents of the neighbour, the ConfigMap with
+// Tempo's other file. It can if the neighbour is "guarded": the webhook will refuse any later edit
+// of that ConfigMap that loses traces.
 enum class NeighbourTrust : bool { unguarded, guarded };
 
-// Merges the results of two comparisons: of the reviewed ConfigMap `alone`, and of both ConfigMaps
-// `together`. The second comparison has more information, so its causes replace the first one's
-// uncertain causes about retention.
+// Merges the losses found in the reviewed ConfigMap `alone` with those found in both of Tempo's
+// ConfigMaps `together`. Uncertain losses of retention in `alone` are dropped, because the
+// comparison of both ConfigMaps has the real answer.
 //
-// If the neighbour is guarded and shows that no tenant uses the default retention, a cut of that
-// default is dropped as harmless.
+// A cut of the default retention is dropped too if `together` shows that no tenant uses the
+// default. That requires `trust` to be `guarded`.
 [[nodiscard]] std::vector<LossCause> merge_neighbour_causes(std::vector<LossCause> alone,
                                                             const std::vector<LossCause>& together,
                                                             NeighbourTrust trust);
@@ -125,7 +127,8 @@ enum class NeighbourTrust : bool { unguarded, guarded };
   return {.kind = kind, .before = &unknown, .after = &unknown, .missing = unknown.missing};
 }
 
-// Returns the cause for a change whose files do not fit the budget of a review.
+// Returns the possible loss that is reported if the files are too large to compare within a
+// review's CPU budget.
 [[nodiscard]] inline LossCause cause_for_oversized_files() {
   static const Setting unread{.missing = "the files are too large to compare"};
   LossCause cause = cause_for_unknown_setting(LossCause::Kind::unseen_overrides, unread);

@@ -94,7 +94,7 @@ std::string format_affected_tenants(std::span<const LossCause> causes) {
   return named_count == causes.size() ? text : text + " and of tenants without overrides";
 }
 
-// Lists the affected tenants without the hidden names. A name is hidden if it comes from a
+// Lists the affected tenants whose names may be printed. A name is withheld if it comes from a
 // ConfigMap that the webhook fetched, which the sender of the request may have no right to read.
 std::string format_visible_tenants(std::span<const LossCause> causes) {
   std::vector<LossCause> visible_causes;
@@ -105,8 +105,8 @@ std::string format_visible_tenants(std::span<const LossCause> causes) {
          (visible_causes.size() < causes.size() ? " and of others" : "");
 }
 
-// Returns the formatted retention that all causes share on one side of the change. Returns "" if
-// their retentions differ, or if the retention is hidden or unknown.
+// Returns the retention that all causes share, such as "14d". `side` picks the old or the new
+// value. Returns "" if the retentions differ, are unknown, or must not be printed.
 std::string common_retention(std::span<const LossCause> causes, const Setting* LossCause::* side,
                              bool LossCause::Hidden::* is_hidden) {
   const Setting& first = *(causes.front().*side);
@@ -132,8 +132,8 @@ std::string describe_deleted_traces(const LossCause& cause, const std::string& n
 
 std::string retention_loss_message(std::span<const LossCause> causes) {
   const LossCause& cause = causes.front();
-  // The old retention of a hidden tenant is omitted, because it would reveal the tenant's
-  // overrides.
+  // If a tenant's name must not be printed, its old retention is omitted too, because that would
+  // reveal the tenant's overrides.
   const bool hides_tenant =
       std::ranges::any_of(causes, &LossCause::Hidden::tenant, &LossCause::hidden);
   const std::string before =
@@ -236,8 +236,8 @@ bool is_set_in_users_file(const Setting& setting) {
          setting.layer->position_in_users_file(setting.position).known();
 }
 
-// Returns whether this program rendered the setting from Helm values, and so has seen the values.
-// Only a layer that was rendered in this way has a `chart_tempo_version`.
+// Returns whether this program generated the setting from Helm values, and so has seen those
+// values. Only such generated sources of tempo.yaml ("layers") have a `chart_tempo_version`.
 bool is_rendered_from_helm_values(const Setting& setting) {
   return setting.layer != nullptr && setting.layer->chart_tempo_version.has_value();
 }
@@ -245,8 +245,8 @@ bool is_rendered_from_helm_values(const Setting& setting) {
 // Returns the key to recommend for a retention that was not found in the user's files.
 std::string_view key_to_recommend(const RetentionKey& row, const Setting& retention) {
   if (row.fallback_key.empty()) return row.key;
-  // Users more often set a retention in `fallback_key`, but that works only while `key` is unset.
-  // Only the Helm values can show that `key` is unset.
+  // Prefer `fallback_key`, which users set more often. It works only while `key` is unset, and that
+  // is certain only if this program has seen the Helm values.
   return is_rendered_from_helm_values(retention) ? row.fallback_key : row.key;
 }
 
@@ -255,8 +255,8 @@ std::string hint_for_global_retention(const LossCause& cause, std::string_view c
                                       const std::string& value) {
   if (!cause.after->flag.empty())
     return "to keep them, set the flag -" + std::string(cause.after->flag) + " to " + value;
-  // If the user wrote the retention, the hint refers to that location. It may be under a key such
-  // as tempo.structuredConfig, which overrides the key in `retention_keys`.
+  // If the user wrote the retention, the hint says to change it in place. Recommending the chart's
+  // usual key might not help, because a key such as tempo.structuredConfig overrides it.
   if (!chart_or_kind.empty() && is_set_in_users_file(*cause.after))
     return "to keep them, change this retention to " + value +
            (chart_or_kind == "TempoStack"
@@ -283,8 +283,9 @@ std::string hint_to_keep_retention(const LossCause& cause, std::string_view char
   if (chart_or_kind == "TempoStack" && !cause.edited_tenant.empty())
     return "to keep them, set 'spec.retention.perTenant." + std::string(cause.edited_tenant) +
            ".traces' to " + value + ", beside the tenant's limits";
-  // The change removes the tenant's overrides. The hint says to keep the limits too: with only a
-  // retention, the tenant's rate limit would be 0, and Tempo would refuse all its spans.
+  // The change removes the tenant's overrides. The hint says to keep all of them, and not only the
+  // retention. Overrides with only a retention mean a rate limit of 0, so Tempo would refuse all of
+  // the tenant's spans.
   if (cause.removes_overrides)
     return "to keep them, keep the tenant's overrides, with its limits, and set "
            "'compaction.block_retention' to " +
@@ -319,7 +320,8 @@ std::string hint_to_keep_traces(const LossCause& cause, std::string_view chart_o
   }
 }
 
-// Returns a hint that shows neither a hidden retention nor the field that sets it.
+// Returns a hint on how to keep the traces, for a retention that must not be printed. The hint
+// shows neither its value nor the field that sets it.
 std::string hint_for_hidden_retention(const LossCause& cause, std::string_view chart_or_kind,
                                       std::string_view namespace_name) {
   if (cause.shows_removed_entry()) return "to keep them, keep the tenant's overrides";
@@ -395,8 +397,9 @@ Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view cha
   return description;
 }
 
-// Returns the finding for a group with a hidden name or value. The message also leaves out why a
-// loss is uncertain, because the reason may name a variable of the fetched ConfigMap.
+// Returns the finding for causes with a name or value that must not be printed, because it comes
+// from a fetched ConfigMap. The message also leaves out why a loss is uncertain, because the reason
+// may name a variable of that ConfigMap.
 Diagnostic describe_hidden_loss(std::span<const LossCause> causes, std::string_view chart_or_kind,
                                 std::string_view namespace_name) {
   const LossCause& cause = causes.front();

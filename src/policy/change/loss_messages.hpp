@@ -21,10 +21,9 @@ namespace tempo_admission::policy {
 // come from a credential, so it becomes a digest such as "storage-123456".
 [[nodiscard]] std::string new_value_of_setting(const LossCause& cause);
 
-// Returns the `newValue` that the finding suggests to the user. This is new_value_of_setting(),
-// unless the storage moves. A move may change the bucket, prefix and endpoint at once, and a digest
-// of the bucket alone would permit any prefix. So a move gets one digest of the whole new location,
-// such as "place-123456".
+// Returns the `newValue` that the finding suggests to the user. This is usually
+// new_value_of_setting(). If the storage moves, it is one digest of the new bucket, prefix and
+// endpoint, such as "place-123456", because a digest of the bucket alone would permit any prefix.
 [[nodiscard]] std::string suggested_new_value(const LossCause& cause);
 
 // Returns a string such as "14d", "unlimited" or "unknown".

@@ -41,11 +41,11 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Beyond this many findings, the remaining causes are gathered in a few mixed groups.
+// Caps the number of findings. Further causes are reported together, even if they are dissimilar.
 constexpr std::size_t max_loss_findings = 20;
 
-// The causes that are reported in one finding. In a uniform group they differ only in their
-// tenants. The groups beyond `max_loss_findings` are mixed.
+// The causes that are reported in one finding. Normally they differ only in their tenants
+// (`is_uniform`). Once there are `max_loss_findings` groups, dissimilar causes share a group too.
 struct CauseGroup {
   const Suppression* confirmed_by = nullptr;
   std::vector<LossCause> causes = {};
@@ -61,7 +61,8 @@ bool has_hidden_parts(const LossCause& cause) {
   return cause.hidden.before || cause.hidden.after || cause.hidden.tenant;
 }
 
-// Returns whether a confirmation would have to quote a hidden new value or a hidden entry's name.
+// Returns whether a confirmation would have to quote a new value or a tenant's name that must not
+// be printed.
 bool confirmation_needs_hidden_data(const LossCause& cause) {
   return cause.hidden.after || hides_edited_tenant(cause);
 }
@@ -71,27 +72,29 @@ bool edits_an_entry(const LossCause& cause) {
 }
 
 // Causes with equal keys share a finding. The key holds every fact that affects the finding's
-// wording. Hidden values are left out, because the grouping would reveal which of them are equal.
+// wording. Values that must not be printed ("hidden") are left out, because the grouping would
+// reveal which of them are equal.
 struct CauseGroupKey {
   const Suppression* confirmed_by;
   std::string_view uncertainty_reason;
   LossCause::Kind kind;
-  std::int64_t old_value;  // This is 0 if the value is hidden or the cause is uncertain.
-  std::string new_value;   // This is empty if the value is hidden.
+  std::int64_t old_value;  // 0 if the value must not be printed or the loss is uncertain.
+  std::string new_value;   // Empty if the value must not be printed.
   bool edits_an_entry;
   bool adds_an_entry;
   bool is_confirmed_as_removal;
   // The loss shows only together with the "neighbour", the ConfigMap with Tempo's other file.
   bool is_revealed_by_neighbour;
   bool confirmation_needs_hidden_data;
-  bool hides_edited_tenant;  // The name of the edited entry is hidden.
+  bool hides_edited_tenant;  // The edited tenant's name must not be printed.
   bool is_undo;              // The write only reverts the ConfigMap's last change.
   bool is_of_new_tenant;     // The change adds the tenant, which should have no traces yet.
 
   std::strong_ordering operator<=>(const CauseGroupKey&) const = default;
 };
 
-// Uncertain causes are sorted into only two kinds: retention, and storage for all the rest.
+// Returns the kind by which the cause is grouped. All uncertain causes that are not about retention
+// count as `storage`, so that they can share a finding.
 LossCause::Kind kind_for_grouping(const LossCause& cause) {
   if (cause.is_certain() || cause.kind == LossCause::Kind::retention) return cause.kind;
   return LossCause::Kind::storage;
@@ -114,7 +117,8 @@ CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmati
           .is_of_new_tenant = cause.is_of_new_tenant};
 }
 
-// Sorts the causes into uniform groups, and into mixed groups once max_loss_findings is reached.
+// Groups the causes that differ only in their tenants. After `max_loss_findings` such groups, the
+// remaining causes go into a few mixed groups.
 std::vector<CauseGroup> group_loss_causes(const std::vector<LossCause>& causes, const Model& model,
                                           const ChangeContext& context) {
   std::vector<CauseGroup> groups;
@@ -144,8 +148,8 @@ bool is_retention_cut_in_config(const LossCause& cause) {
   return cause.kind == LossCause::Kind::retention && cause.is_certain() && !edits_an_entry(cause);
 }
 
-// Returns whether the cause is about a tenant in the neighbour ConfigMap that loses traces only
-// because it inherits the default retention shortened by `default_cut`.
+// Returns whether the cause is merely a consequence of `default_cut`, a cut of the default
+// retention: a tenant from the fetched overrides inherits that default, and so loses traces too.
 bool inherits_default_cut(const LossCause& cause, const LossCause& default_cut) {
   return cause.hidden.tenant && is_retention_cut_in_config(cause) &&
          cause.is_undo() == default_cut.is_undo() &&
@@ -165,9 +169,10 @@ bool group_inherits_default_cut(const CauseGroup& group, const CauseGroup& defau
          });
 }
 
-// Links the groups that should get the same message, so that the response prints it only once.
-// Lowering the default retention yields two findings if the tenants are in another ConfigMap,
-// because the evidence for those tenants differs.
+// Links the groups that should get the same message, so that the response prints it only once. If
+// the overrides are in another ConfigMap, one cut of the default retention yields two groups: the
+// default itself, and the tenants there that inherit it. The groups cannot be merged, because their
+// `evidence`, which decides the verdict, differs.
 void share_explanations(std::vector<CauseGroup>& groups) {
   for (CauseGroup& group : groups)
     for (std::size_t index = 0; index < groups.size(); ++index) {
@@ -201,8 +206,8 @@ void locate_loss(const LossCause& cause, Loss& loss) {
 
 Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context) {
   std::span<const LossCause> causes = group.causes;
-  // A group that explains another has one cause, and its message must also cover the other group's
-  // tenants.
+  // If another group reuses this message, the message must describe that group's tenants too. So
+  // the only cause is widened to all tenants without a retention.
   std::optional<LossCause> widened;
   if (group.explains_another) {
     widened.emplace(causes.front()).affects = LossCause::AffectedTenants::all_without_retention;
@@ -213,7 +218,8 @@ Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context)
              : describe_loss(causes, context.writer);
 }
 
-// A group gets the evidence of its strictest cause, so that grouping never weakens the verdict.
+// Returns the `evidence` of the cause that the policy treats most strictly. The evidence decides
+// between a refusal and a warning, so grouping never turns a refusal into a warning.
 EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& collector) {
   const auto strictness = [&](const LossCause& cause) {
     const Enforcement enforcement = collector.enforcement_of(cause.evidence);
@@ -277,7 +283,7 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
 bool needs_minimum_reminder(const Limit& limit, const LossCause& cause,
                             const ChangeContext& context) {
   if (!limit.min) return false;
-  // A reminder would reveal something about a hidden tenant or value.
+  // A reminder would leak information about a tenant or value that must not be printed.
   if (cause.hidden.tenant || cause.hidden.after) return false;
   // With these two kinds of cause, overrides that were not read take effect, and they may set any
   // retention.
@@ -292,8 +298,8 @@ bool needs_minimum_reminder(const Limit& limit, const LossCause& cause,
   if (is_about_one_tenant) return is_under_limit(cause.tenant, limit);
   const bool is_limit_for_all_tenants = limit.tenants.empty();
   if (is_limit_for_all_tenants) return true;
-  // The default retention falls, and the limit is for specific tenants. If their entries were read,
-  // a violation gets a separate finding, so no reminder is needed.
+  // Here the default retention falls, and the minimum applies only to specific tenants. They need a
+  // reminder only if their overrides were not read. Otherwise each violation gets its own finding.
   return !context.sees_all_entries;
 }
 
@@ -354,8 +360,9 @@ Loss build_group_loss(const CauseGroup& group, const Model& model, const ChangeC
   return loss;
 }
 
-// One unreadable input can make both retention and storage uncertain. This keeps the causes about
-// retention, and drops each other uncertain cause whose reason is reported already.
+// Ensures that one unreadable input is not reported twice, as a risk to both retention and storage.
+// Causes about retention are kept. Any other uncertain cause is dropped if its reason is already
+// reported.
 void drop_repeated_uncertain_causes(std::vector<LossCause>& causes) {
   std::vector<std::string_view> reported_reasons;
   for (const LossCause& cause : causes)
@@ -402,8 +409,8 @@ std::vector<Loss> build_loss_findings(const Model& model, const ChangeContext& c
 void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model) {
   const bool policy_refuses_losses =
       FindingCollector(model, /*now=*/std::nullopt).is_error(code::change_loses_traces);
-  // This write is the last chance to refuse. A later repair is compared with the broken file, and
-  // shows no loss.
+  // A policy that refuses losses must do so now. A later repair of the file is compared with the
+  // broken file, and shows no loss.
   if (policy_refuses_losses) return;
   for (LossCause& cause : causes)
     if (cause.is_certain()) cause.missing = unloadable_file_reason;

@@ -19,7 +19,7 @@ namespace tempo_admission::policy {
 // Describes where and when a change is made. This decides which confirmations apply, and how
 // findings are worded.
 struct ChangeContext {
-  std::string_view namespace_name;  // If this is empty, a confirmation for any namespace counts.
+  std::string_view namespace_name;  // If empty, confirmations for any namespace apply.
   // The Helm chart or the kind of custom resource that generates Tempo's files.
   std::string_view writer;
   std::optional<std::chrono::sys_seconds> now;  // Confirmations expire by this clock.
@@ -39,8 +39,8 @@ struct ChangeContext {
   // Computes the digests that confirm the removal of tenants. It is null unless the request writes
   // the overrides file without tempo.yaml.
   RemovalDigests* removals = nullptr;
-  // True if the old tenant entries were fetched from the cluster, because the request creates a
-  // preflight copy of a ConfigMap.
+  // True if the old tenant entries were fetched from the cluster. That happens for a preflight
+  // copy, a trial ConfigMap that is compared with the real ConfigMap before an upgrade.
   bool has_fetched_entries = false;
 };
 
@@ -55,11 +55,11 @@ struct ChangeContext {
 inline constexpr std::string_view unloadable_file_reason =
     "Tempo does not load the new file as it is";
 
-// Call this if Tempo would not load the new file. Such a file loses no traces yet, so this function
-// marks the causes as uncertain.
+// Marks the losses as uncertain, for a new file that Tempo would not load. Such a file loses no
+// traces until it is repaired.
 //
-// It does nothing if the policy refuses losses, because this write is the last chance to refuse. A
-// later repair of the file will be compared with the broken file, and will show no loss.
+// If the policy refuses losses, they stay certain, because this write is the last chance to refuse
+// them. The repair will be compared with the broken file, and will show no loss.
 void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model);
 
 }  // namespace tempo_admission::policy

@@ -1,6 +1,7 @@
-// A removed tenant may inherit its retention from a fetched tempo.yaml, which must not be quoted.
-// So the confirmation of a removal contains a digest instead. Edits of other tenants do not change
-// that digest.
+// Removing a tenant's overrides can shorten its retention, which the user must confirm. The
+// confirmation cannot quote the new retention if that comes from a tempo.yaml that the webhook
+// fetched. It quotes a digest of the removed overrides instead, which stays valid when other
+// tenants are edited.
 #pragma once
 
 #include <map>

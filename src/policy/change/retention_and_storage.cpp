@@ -70,8 +70,8 @@ void record_local_volume(const Setting& path, const Setup& setup, RetentionAndSt
   if (mount->storage_class) state.storage_class = Setting{.text = "class " + *mount->storage_class};
 }
 
-// Records the backend's address and endpoint. If the backend has no known name, as when a variable
-// chooses it, this records the address fields of all backends.
+// Records the backend's address and endpoint. If the backend is not recognized, as with `backend:
+// ${BACKEND}`, this records the address fields of all backends.
 void record_storage_address(const tempo::EffectiveConfig& config, RetentionAndStorage& state) {
   const bool is_known_backend =
       std::ranges::count(backend_fields, state.backend.text, &BackendFields::name) > 0;
@@ -89,8 +89,8 @@ void record_storage_address(const tempo::EffectiveConfig& config, RetentionAndSt
 
 }  // namespace
 
-// Returns the values that take effect, from flags, files and defaults. The setup's `gaps` are the
-// parts of the input that could not be read. A field that a gap may set counts as unknown.
+// Returns the values that take effect, from flags, files and defaults. A field counts as unknown if
+// an input that could not be read (`setup.gaps`) may set it.
 tempo::EffectiveConfig effective_config(tempo::ConfigSources files, const Setup& setup) {
   files.containers = setup.containers;
   files.doubt_about = [&setup](std::string_view field) {

@@ -36,8 +36,8 @@ void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic&
 [[nodiscard]] BrokenLimit broken_limit(const Limit& limit, std::string_view subject,
                                        std::string_view field);
 
-// Return the end of a message, such as ", but the policy allows at most 5MB". The wording mentions
-// the policy, so that a reader does not mistake the bound for one of Tempo's limits.
+// These return the end of a message, such as ", but the policy allows at most 5MB". The wording
+// mentions the policy, so that a reader does not mistake the bound for one of Tempo's limits.
 [[nodiscard]] std::string but_at_most(const tempo::FieldValue& max);
 [[nodiscard]] std::string but_at_least(const tempo::FieldValue& min);
 

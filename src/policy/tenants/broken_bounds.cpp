@@ -36,8 +36,8 @@ void BrokenBounds::add(const Limit& limit, Diagnostic diagnostic) {
   });
   if (existing == strictest_.end())
     return strictest_.push_back({.limit = &limit, .fault = std::move(diagnostic)});
-  // Every finding that was built is charged to `effort_`, the request's budget of work. The caller
-  // pays only for the kept findings, and one of these two is about to be dropped.
+  // One of the two findings is about to be dropped. Charge the cost of building it to the CPU
+  // budget here, because the caller pays only for the findings that are kept.
   effort_.spend(steps_of(for_finding), "describing what is wrong");
   if (is_stricter(limit, *existing->limit, violated_bound(diagnostic)))
     *existing = {.limit = &limit, .fault = std::move(diagnostic)};

@@ -46,8 +46,8 @@ bool is_wholly_loaded(const tempo::OverridesJudgement& file) {
   return file.tempo_accepts != false && file.is_complete;
 }
 
-// Returns whether the stored file shows which tenants had a rate. It can do so even if Tempo
-// rejects it, as for a typo.
+// Returns whether the stored file shows which tenants had a rate. A file that Tempo rejects, as for
+// a typo, can still show that if its tenants could be parsed.
 bool are_old_rates_known(const tempo::OverridesJudgement& stored) {
   return is_wholly_loaded(stored) || (stored.is_complete && !stored.tenants.empty());
 }

@@ -12,14 +12,14 @@
 namespace tempo_admission::policy {
 
 // Compares the parsed overrides file before and after an update. Returns the tenants of `after`
-// that omit one of the two fields. Two kinds of tenants are left out:
+// that omit the rate or the burst. Two kinds of tenants are left out:
 // - a tenant that was blocked in `before` already;
 // - a tenant that `after` blocks on purpose, with an explicit 0 in the other field.
 [[nodiscard]] std::set<const tempo::Tenant*> tenants_that_lose_their_rate(
     const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after);
 
-// Returns the error for a tenant that loses its rate. Its message and its hint quote nothing from
-// the file.
+// Returns the error for a tenant whose entry newly omits the rate or the burst. Its message and its
+// hint quote nothing from the file.
 [[nodiscard]] Diagnostic lost_rate(const tempo::Tenant& tenant);
 
 }  // namespace tempo_admission::policy

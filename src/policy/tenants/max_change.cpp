@@ -28,8 +28,8 @@ namespace {
 
 using LimitsOnField = std::vector<const Limit*>;
 
-// Returns the field's "amount": a number that Tempo takes literally. Returns nullopt for an absent
-// field, and for a number such as 0 where that tells Tempo to use no limit or its global setting.
+// Returns the field's value if Tempo takes it as a literal number. Returns nullopt if the field is
+// absent, or has a special value, such as a 0 that means "unlimited" or "use the global setting".
 std::optional<long double> amount_at(std::string_view path, const TenantFields& fields) {
   const tempo::Field* field = fields.find(path);
   const auto number = field != nullptr ? number_in(field->value) : std::nullopt;
@@ -82,13 +82,13 @@ bool has_any_max(const LimitsOnField& limits) {
   return std::ranges::any_of(limits, [](const Limit* limit) { return limit->max.has_value(); });
 }
 
-// Returns the limits whose max bounds a value that rises from 0. Every change from 0 exceeds the
-// percentage, so a max has to bound the new value instead.
+// Returns the limits that a value must meet when it rises from 0. Any rise from 0 exceeds the
+// percentage of `maxChange`, so the policy's `max` bounds the new value instead.
 const LimitsOnField& limits_for_raising_from_zero(const FieldLimits& field_limits) {
   // `refusing` has only the bounds that can refuse a write.
   if (has_any_max(field_limits.refusing)) return field_limits.refusing;
-  // `written` also includes a max that only warns or is suppressed. Such a max still lets the value
-  // rise from 0.
+  // Otherwise use all limits as the policy states them. Even a `max` that only warns or is
+  // suppressed permits a rise from 0.
   return field_limits.written;
 }
 
@@ -111,8 +111,8 @@ std::string hint_for_raising_from_zero(const FieldLimits& field_limits) {
          suppression_advice;
 }
 
-// Returns a hint that suggests, if possible, the furthest whole value that one write can reach on
-// the way from the stored value to the `goal`. A step of a duration is rounded down to whole
+// Returns a hint to reach `goal` in several writes. If possible, the hint suggests the first step:
+// the furthest whole value that `maxChange` allows. A step of a duration is rounded down to whole
 // seconds.
 std::string hint_for_smaller_steps(const MaximumChange& max_change, const tempo::FieldValue& stored,
                                    long double goal, const LimitsOnField& limits) {
@@ -133,7 +133,8 @@ std::string hint_for_smaller_steps(const MaximumChange& max_change, const tempo:
                       : std::to_string(whole_amount));
 }
 
-// `new_amount` is nullopt if the write removes the amount, or puts a placeholder in its place.
+// Returns the hint for a change that exceeds `maxChange`. `new_amount` is nullopt if the write
+// replaces the number with no value, "unlimited" or a ${VARIABLE}.
 std::string hint_for_refused_change(const MaximumChange& max_change,
                                     const tempo::FieldValue& stored,
                                     std::optional<long double> new_amount,
@@ -150,8 +151,8 @@ bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& bef
   const auto old_amount = amount_at(max_change.path, before);
   if (!old_amount) return false;
   const auto new_amount = amount_at(max_change.path, after);
-  // Removing the amount is always too large a change, because the next write could bring it back
-  // with any value. So is a placeholder, which may stand for any number.
+  // Removing the number is always too large a change, because the next write could bring it back
+  // with any value. So is a ${VARIABLE}, which may expand to any number.
   if (!new_amount || has_placeholder_at(max_change.path, after)) return true;
   const bool is_unchanged =
       *new_amount == *old_amount || (std::isnan(*new_amount) && std::isnan(*old_amount));

@@ -15,7 +15,7 @@
 
 namespace tempo_admission::policy {
 
-// This struct has the policy's limits on one field of one tenant, in two forms.
+// Holds the policy's limits on one field of one tenant, in full and in a reduced form.
 struct FieldLimits {
   // These are the limits as the policy states them.
   std::vector<const Limit*> written;
@@ -24,9 +24,9 @@ struct FieldLimits {
   std::vector<const Limit*> refusing;
 };
 
-// Returns whether the field changes by more than the percentage, without regard to any limit.
-// `max_change` has the field's path and the percentage. `before` and `after` are the tenant's
-// stored fields and its new fields.
+// Returns whether the field changes by more than `maxChange` allows. `max_change` has the field's
+// path and the allowed percentage. `before` and `after` are the tenant's stored and new fields. The
+// field's min and max are not considered.
 [[nodiscard]] bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& before,
                                       const TenantFields& after);
 

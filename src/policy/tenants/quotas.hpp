@@ -16,8 +16,8 @@ inline constexpr std::string_view burst_path = "ingestion.burst_size_bytes";
 // highest value.
 [[nodiscard]] bool lowers_quota(std::string_view path, long double before, long double after);
 
-// Like lowers_quota(), but for a field of tempo.yaml, which is a quota only if it is below
-// overrides.defaults.
+// Like lowers_quota(), but `path` is a field of tempo.yaml. Only the tenants' defaults, below
+// overrides.defaults, count as quotas there.
 [[nodiscard]] bool lowers_default_quota(std::string_view path, const tempo::EffectiveConfig& before,
                                         const tempo::EffectiveConfig& after);
 

@@ -84,10 +84,10 @@ bool grants_no_more(const Objects& objects, const Objects& other_objects) {
          each_grants_no_more(objects.tokens, other_objects.tokens);
 }
 
-// If a `helm upgrade` of the tenants' chart fails halfway, a token can work although the stored
-// declaration lacks it. A user revokes such a token by declaring it as inactive. This function adds
-// each such token to `stored` as active, so that the comparison sees access being taken away.
-// Returns whether it added any.
+// Adds a token to `stored` as active if `updated` newly declares it as inactive, so that the
+// comparison sees access being taken away. Returns whether it added any. This lets a user revoke a
+// token that works although the stored declaration lacks it, as after a `helm upgrade` that failed
+// halfway.
 bool add_undeclared_tokens(const Objects& updated, Objects& stored) {
   const auto count_before = stored.tokens.size();
   for (const auto& [name, token] : updated.tokens)
@@ -96,9 +96,9 @@ bool add_undeclared_tokens(const Objects& updated, Objects& stored) {
   return stored.tokens.size() > count_before;
 }
 
-// Returns whether the update moves the Secret that holds a token to another namespace. A token that
-// sets no namespace uses its tenant's, provided that its access policy has exactly one realm.
-// Removing all other realms can therefore move the Secret.
+// Returns whether the update implicitly moves the Secret that holds a token to another namespace. A
+// token without a namespace uses its tenant's, but only if its access policy grants exactly one
+// tenant ("realm"). So removing all other tenants from the access policy can move the Secret.
 bool moves_token_secret(const Objects& before, const Objects& after) {
   return std::ranges::any_of(after.tokens, [&](const auto& name_and_object) {
     const Objects::Token& token = name_and_object.second;
@@ -152,8 +152,9 @@ Revocation::Revocation(const CheckedDeclaration& before, const CheckedDeclaratio
   for (const auto& finding : after.judgement.unlisted) ++growth_by_code_[finding.code];
 }
 
-// Findings with a code can be inherited only if their number has not grown. A finding about the
-// namespace of a Secret also counts as new if the update may have put another Secret there.
+// Returns whether findings with this code can count as old, which requires that their number has
+// not grown. A finding about a Secret's namespace also counts as new if the update may have put
+// another Secret there.
 bool Revocation::may_inherit_code(std::string_view finding_code) const {
   if (may_add_secret_to_namespace_ && finding_code == code::declared_secret_namespace.code)
     return false;
@@ -161,8 +162,9 @@ bool Revocation::may_inherit_code(std::string_view finding_code) const {
   return growth != growth_by_code_.end() && growth->second <= 0;
 }
 
-// Returns whether a finding about a credential in clear text is inherited. Such a finding does not
-// keep the credential, so this looks for the text of the finding's line in the stored declaration.
+// Returns whether the clear-text credential that the finding reports was already stored. The
+// finding does not keep the credential, so this searches the stored declaration for the same line
+// of text.
 bool Revocation::is_credential_already_stored(const Diagnostic& finding) const {
   if (finding.part >= after_.parts.size() || !may_inherit_code(finding.code)) return false;
   std::string_view rest = after_.parts[finding.part].text;
@@ -180,9 +182,9 @@ bool Revocation::is_credential_already_stored(const Diagnostic& finding) const {
 bool Revocation::inherits(const Diagnostic& finding) const {
   if (finding.code == code::declared_secret_in_clear.code)
     return is_credential_already_stored(finding);
-  // The count for the code decides alone in two cases: if some stored findings are unlisted and so
-  // have no value to compare, and if the finding is about a token, because a revocation may move
-  // the token's expiration to an earlier time.
+  // Normally a stored finding must have the same code and value. The value is ignored in two cases:
+  // - Some stored findings are `unlisted`, and have no value to compare.
+  // - The finding is about a token, whose expiration a revocation may move to an earlier time.
   return may_inherit_code(finding.code) &&
          (!before_.judgement.unlisted.empty() || tempo::names_its_token(finding) ||
           stored_findings_.contains({finding.code, finding.offending_value}));

@@ -42,8 +42,9 @@ class Revocation {
 
   // Takes a finding of the new declaration, and returns whether the stored declaration had it too.
   [[nodiscard]] bool inherits(const Diagnostic& finding) const;
-  // If a declaration has very many mistakes, the later findings are "unlisted": they have a code
-  // but no message. Such a finding is inherited if the update adds no findings with its code.
+  // Returns whether the stored declaration had this "unlisted" finding too. If a declaration has
+  // very many mistakes, the later findings keep only their code. Such a finding counts as old if
+  // the number of findings with its code has not grown.
   [[nodiscard]] bool inherits(const tempo::UnlistedFinding& finding) const;
 
  private:
@@ -61,9 +62,9 @@ class Revocation {
   std::map<std::string_view, int> growth_by_code_;
   // Each pair has the code of a stored finding, and the value or the name that it is about.
   std::set<std::pair<std::string_view, std::string_view>> stored_findings_;
-  // Each token's value is kept in a Secret, and the policy can restrict the namespaces of the
-  // Secrets. This is true if the update changes a Secret's namespace, or declares a new, inactive
-  // token. A finding about a forbidden namespace then always counts as new.
+  // True if the update may put a token's Secret into a new namespace, by moving the Secret or by
+  // declaring a new, inactive token. The policy can forbid namespaces for these Secrets, and such a
+  // finding then always counts as new.
   bool may_add_secret_to_namespace_ = false;
 };
 

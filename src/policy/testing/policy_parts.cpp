@@ -54,7 +54,7 @@ struct Protection {
   bool (*remove_from)(TextRule& rule);  // Returns whether the rule had the key.
 };
 
-// tests/functional/policy/test_every_key.py fails for a key that is missing here.
+// The test tests/functional/policy/test_every_key.py fails if a key of the policy is missing here.
 constexpr auto protections = std::to_array<Protection>({
     {.key = "tenantIds.charset",
      .finding_info = &code::tenants_name_charset,
@@ -117,8 +117,8 @@ constexpr auto protections = std::to_array<Protection>({
          [](TextRule& rule) { return !std::exchange(rule.allowed_changers, Users()).empty(); }},
 });
 
-// Returns whether the limit represents a rule's `allowedFields`, which is stored as a limit without
-// a field and without other constraints.
+// Returns whether this Limit represents a rule's `allowedFields`. That list is stored as a Limit
+// with no path and no other constraints.
 bool is_allowed_fields_limit(const Limit& limit) {
   return !limit.allowed_fields.empty();
 }
@@ -148,8 +148,8 @@ void remove_item(auto& list, std::size_t index) {
   list.erase(list.begin() + static_cast<std::ptrdiff_t>(index));
 }
 
-// Returns whether a Service can still lack an annotation after the rule has patched it. If not, no
-// test can make the rule's `required` refuse a Service.
+// Returns whether a Service can still lack an annotation after the rule has patched it. Only then
+// can a test show that the rule's `required` refuses a Service.
 bool can_lack_annotation(const ServiceRule& rule) {
   // A template has no value if it uses a missing label, or the name of a Service with generateName.
   const auto may_have_no_value = [](const AnnotationRule& annotation) {
@@ -181,10 +181,11 @@ bool is_excluded_by_operations(const TextRule& rule, const FindingInfo& finding_
          std::ranges::any_of(refusals_of_changes(rule), is_left_out);
 }
 
-// Collects the parts of one policy, each with a function that removes it.
+// Splits a policy into the parts that tests should cover, such as rules and limits. Each part comes
+// with a function that removes it from the policy.
 //
-// Each part has a mode. Parts that are off are left out. A "ceiling" is a cap on a mode. For
-// example, a namespace can cap all rules at warn.
+// Parts whose mode is `off` are left out. A "ceiling" is the highest mode allowed, as when a
+// namespace lowers all rules to `warn`.
 class PolicyPartCollector {
  public:
   PolicyPartCollector(const Policy& policy, const Model& preset, std::chrono::sys_seconds now)
@@ -207,9 +208,9 @@ class PolicyPartCollector {
   }
 
  private:
-  // Adds a part, unless its mode is off. An enforced part is covered only if its removal fails a
-  // test. For any other part, a change in a test's findings or in its list of matching rules is
-  // enough.
+  // Adds a part of the policy, unless its mode is `off`. In the mode `enforce`, the part counts as
+  // covered only if some test fails without it. In other modes, it is enough that a test's findings
+  // or matching rules change.
   void add_part(std::string name, Mode mode, std::function<void(Model&)> remove) {
     if (mode == Mode::off) return;
     parts_.push_back({.name = std::move(name),
@@ -217,7 +218,7 @@ class PolicyPartCollector {
                       .can_fail_test = mode == Mode::enforce});
   }
 
-  // Adds a whole rule as a part. Any test covers this part if the rule matches the test's object.
+  // Adds a whole rule, which counts as covered as soon as it matches some test's object.
   void add_part_covered_by_match(std::string name, Mode mode, std::function<void(Model&)> remove) {
     if (mode == Mode::off) return;
     parts_.push_back(
@@ -241,9 +242,9 @@ class PolicyPartCollector {
     return is_excluded_by_operations(rule, finding_info) ? Mode::off : mode_of(rule, finding_info);
   }
 
-  // A rule for Services adds annotations. With `exact` it refuses other values for them, and with
-  // `required` it refuses their absence. Each annotation and each of the two keys is a part. A rule
-  // that the preset lacks is also a part itself.
+  // Adds the parts of a rule for Services that tests should cover: each annotation, `exact` (which
+  // refuses other values) and `required` (which refuses a missing annotation). A rule that the
+  // built-in preset lacks is also added as a whole.
   void add_service_rule(std::size_t rule_index) {
     const ServiceRule& rule = model_.services[rule_index];
     const std::string name = "services/" + rule.name;
@@ -266,8 +267,8 @@ class PolicyPartCollector {
     for (PolicyPart& part : std::span(parts_).subspan(first_part)) part.summarized_by = name;
   }
 
-  // Adds a part for each annotation that is new or differs from the preset's. Removing a changed
-  // annotation restores the preset's value.
+  // Adds each annotation that is new or differs from the built-in preset's, as a part for tests to
+  // cover. Removing a changed annotation restores the preset's value.
   void add_annotations(const std::string& rule_name, std::size_t rule_index,
                        const std::vector<AnnotationRule>& preset_annotations) {
     const ServiceRule& rule = model_.services[rule_index];
@@ -286,8 +287,9 @@ class PolicyPartCollector {
     }
   }
 
-  // Adds the rule's limits, protections and restrictions on changes. A rule that the preset lacks
-  // is also a part itself.
+  // Adds the parts of a rule for files that tests should cover: its limits, keys such as
+  // `maxTenants`, and its restrictions on changes. A rule that the built-in preset lacks is also
+  // added as a whole.
   void add_text_rule(std::size_t rule_index) {
     const TextRule& rule = model_.texts[rule_index];
     // `rule_names` lists the rules for Services first, and then the rules for files.
@@ -299,8 +301,8 @@ class PolicyPartCollector {
       const auto remove_rule = [rule_index](Model& model) {
         model.texts[rule_index].mode = Mode::off;
       };
-      // Some test must fail without the rule. If the rule has limits, their parts already require
-      // such a test.
+      // A rule counts as covered only if some test fails without it. For a rule with limits, a
+      // match is enough here, because each limit needs such a test anyway.
       if (rule.limits.empty())
         add_part(name, mode_of(rule), remove_rule);
       else
@@ -308,7 +310,7 @@ class PolicyPartCollector {
     }
     add_limits(name + ": ", mode_of(rule), &rule.filter, rule.limits,
                [rule_index](Model& model) -> auto& { return model.texts[rule_index].limits; });
-    // Removing each protection from a copy shows which of them the rule has.
+    // Find out which keys the rule sets, by trying to remove each from a copy of the rule.
     TextRule unprotected = rule;
     for (const Protection& protection : protections)
       if (protection.remove_from(unprotected))
@@ -330,9 +332,9 @@ class PolicyPartCollector {
                });
   }
 
-  // Adds a part for each constraint of each limit that has not expired. `get_limits` finds the same
-  // list in the model that is being edited. Limits with the same position are copies, and count
-  // once.
+  // Adds each constraint (such as `max`) of each unexpired limit, as a part for tests to cover.
+  // `get_limits` finds `limits` again in a copy of the policy, to remove the constraint there.
+  // Limits with the same position in the policy file are duplicates, and count once.
   void add_limits(const std::string& prefix, Mode ceiling, const ObjectFilter* filter,
                   const std::vector<Limit>& limits,
                   const std::function<std::vector<Limit>&(Model&)>& get_limits) {
@@ -344,8 +346,8 @@ class PolicyPartCollector {
                                .tenants = limit.tenants,
                                .path = limit.path};
       for (const Refusal& refusal : refusals_of(limit)) {
-        // A max also refuses the value that means "no limit". The part for the max covers that
-        // refusal too.
+        // Skip a refusal that needs no test of its own. For example, a `max` implies that
+        // "unlimited" is refused too.
         if (refusal.is_implied) continue;
         const Mode mode = std::min({ceiling, limit.mode, highest_ceiling(policy_, limit.namespaces),
                                     weakening_of(refusal, scope, model_, now_).ceiling});
@@ -358,7 +360,8 @@ class PolicyPartCollector {
     }
   }
 
-  // Adds a part for each warning that the policy, unlike its preset, raises to an error.
+  // Adds each warning that the policy raises to an error, as a part for tests to cover. Warnings
+  // that the built-in preset already raises are left out.
   void add_raised_severities() {
     if (effective_mode(policy_) != Mode::enforce) return;
     for (const auto& entry : model_.severities) {

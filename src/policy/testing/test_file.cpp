@@ -52,8 +52,9 @@ std::vector<ExpectedError> read_expected_errors(const Location& location) {
   return errors;
 }
 
-// A key without a value expects the annotation to be absent. The usual reader of mappings refuses
-// such a key, so this function walks the mapping itself.
+// Reads the annotations that a test expects. A key without a value means that the annotation must
+// be absent. The usual reader of mappings rejects such a key, so this function walks the mapping
+// itself.
 std::map<std::string, std::optional<std::string>> read_expected_annotations(
     const Location& location) {
   std::map<std::string, std::optional<std::string>> annotations;
@@ -96,7 +97,8 @@ void read_tested_write(const Section& section, const ReadObject& read_object, Po
   test.old_object = read_test_object(section.find("oldObject"), read_object, object.kind).json;
   test.object = std::move(object.json);
   section.read("user", test.user, read_string);
-  // `test.user` has a default. It is empty only if the key is present, so find() is not null.
+  // `test.user` has a non-empty default. So if it is empty, the key is present and find() cannot
+  // return null.
   if (test.user.empty()) section.find("user")->bad_value("must not be empty");
   section.read("groups", test.groups, read_strings);
   section.read("date", test.date, read_date);

@@ -1,8 +1,9 @@
-// A tenant without an entry gets all defaults. A tenant with an entry inherits only a few of them.
-// A default comes from a flag, else from overrides.defaults of tempo.yaml, else it is built in.
+// Checks the tenants' defaults against the policy's limits. A default comes from a flag, else from
+// overrides.defaults of tempo.yaml, else it is built into Tempo. A tenant without an entry in the
+// overrides file gets all defaults, and a tenant with an entry inherits only a few.
 //
-// Each value is wrapped as an entry (tempo::Tenant), so that check_limits() can be reused. `effort`
-// is the request's budget of work; once it is spent, nothing more is found.
+// check_limits() takes a tenant's entry (tempo::Tenant), so each default is wrapped as one. The
+// checks stop once `effort`, the request's CPU budget, is spent.
 #include "policy/judge/config_rules/effective_limits.hpp"
 
 #include <algorithm>
@@ -51,8 +52,8 @@ Limit convert_to_defaults_limit(Limit limit) {
   return limit;
 }
 
-// Returns an entry that sets only the limited field, to the setting's value. An unknown value
-// becomes a placeholder, which is how an entry holds a ${VARIABLE}.
+// Wraps the setting as a tenant's entry with just one field, `limit.path`, so that check_limits()
+// can check it. An unknown value is stored like a ${VARIABLE}, in the entry's `placeholders`.
 tempo::Tenant wrap_setting_as_entry(const tempo::Setting& setting, const Limit& limit) {
   tempo::FieldValue value{
       .value = setting.value.value_or(setting.text),
@@ -70,9 +71,9 @@ std::string fingerprint_of_value(const tempo::Setting& setting) {
   return setting.text + ' ' + std::to_string(setting.number);
 }
 
-// Returns the entry's first violation of the limit, or nullopt. The violation gets the fingerprint
-// of `setting`, the value that the entry wraps, so that callers can distinguish an old violation
-// from a new one.
+// Returns the entry's first violation of the limit, or nullopt. `setting` is the value that the
+// entry holds. The violation gets a fingerprint of that value, so that callers can tell whether the
+// stored file had the same violation.
 std::optional<Diagnostic> find_first_violation(const Limit& limit, const tempo::Tenant& entry,
                                                const tempo::Setting& setting, Effort& effort) {
   std::optional<Diagnostic> violation;
@@ -87,7 +88,8 @@ std::optional<Diagnostic> find_first_violation(const Limit& limit, const tempo::
   return violation;
 }
 
-// Describes what the limit demands, briefly, so that a warning has room for its hint.
+// Describes what the limit requires. The prefix "overrides.defaults." is dropped from the
+// description, to leave space for the hint in a warning.
 BrokenLimit describe_limit_briefly(const Limit& limit) {
   std::string_view subject = limit.path;
   if (subject.starts_with(defaults_section)) subject.remove_prefix(defaults_section.size());
@@ -108,8 +110,9 @@ bool EffectiveLimits::is_default_harmless(std::string_view field) const {
   const auto defaults_to_zero_or_empty = [&](std::string_view path) {
     return is_zero_or_empty(settings_.value(path_in_defaults_section(path)));
   };
-  // With a default burst of 0, only tenants with an entry can send spans. So only the inherited
-  // defaults matter. A rate of 0 is not enough, because each new tenant starts with a full burst.
+  // A default burst of 0 blocks all tenants without an entry in the overrides file. A default then
+  // matters only if tenants with an entry inherit it. A default rate of 0 does not block them,
+  // because each new tenant starts with a full burst.
   const bool refuses_all_spans = defaults_to_zero_or_empty("ingestion.burst_size_bytes");
   if (refuses_all_spans && !settings_.inherits_default(field)) return true;
   // A value that the user has set is checked. The remaining cases are Tempo's built-in values.
@@ -143,12 +146,13 @@ std::optional<LimitViolation> EffectiveLimits::check_default_in_file(const Limit
                                                                      std::string_view field,
                                                                      Effort& effort) const {
   const tempo::Setting setting = settings_.value(limit.path);
-  // Normally part_under() builds the entry, from tempo.yaml or else from the built-in value. But a
-  // ${VARIABLE} may be filled from a literal in the pod's `env`. Only `setting` has that value.
+  // Wrap the value as a tenant's entry. part_under() takes it from tempo.yaml, or else from Tempo's
+  // built-in default. But only `setting` has the value of a ${VARIABLE} that was resolved from the
+  // pod's `env`.
   tempo::Tenant entry = setting.is_from_literal ? wrap_setting_as_entry(setting, limit)
                                                 : part_under(limit, config_, variables_);
-  // Lists in tempo.yaml are marked as secret, because some hold credentials. The lists among the
-  // defaults are ordinary limits, so messages may show them.
+  // Allow messages to show list values. The parser marks all lists in tempo.yaml as secret, because
+  // some hold credentials, but the lists among the tenants' defaults do not.
   for (tempo::Field& entry_field : entry.fields)
     if (std::holds_alternative<std::vector<std::string>>(entry_field.value.value))
       entry_field.value.secret = false;

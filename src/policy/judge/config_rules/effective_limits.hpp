@@ -29,13 +29,13 @@ class EffectiveLimits {
   // `setup` has the flags of Tempo's containers. The config and the setup must outlive this object.
   EffectiveLimits(const ReadConfig& config, Variables variables, const Setup& setup);
 
-  // Checks the default value of the limited field. The limit must apply to all tenants, and have a
-  // maximum or a list of allowed values. `effort` is the request's budget of work; once it is
-  // spent, the result is nullopt.
+  // Checks Tempo's default for the field that the policy's `limit` constrains. The limit must apply
+  // to all tenants, and have a maximum or a list of allowed values. Returns nullopt if the default
+  // meets the limit, or if the CPU budget `effort` runs out.
   [[nodiscard]] std::optional<LimitViolation> check_default(const Limit& limit,
                                                             Effort& effort) const;
-  // Checks the flags that override the limited field of tempo.yaml. Returns nullopt if they meet
-  // the limit, or if the budget in `effort` runs out.
+  // Checks the command-line flags that set the field which the policy's `limit` constrains. Returns
+  // nullopt if they meet the limit, or if the CPU budget `effort` runs out.
   [[nodiscard]] std::optional<LimitViolation> check_flags(const Limit& limit, Effort& effort) const;
 
   // Returns true if no tenant gets the default of this field. For example, the overrides file may

@@ -24,8 +24,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the limit requires the file to set or omit a field. Tempo's built-in defaults
-// neither meet nor break such a limit.
+// Returns whether the policy's limit is about the presence of a field rather than its value. Only
+// the file counts for such a limit, and Tempo's built-in defaults do not.
 bool limits_presence_of_field(const Limit& limit) {
   return limit.is_section || limit.required || limit.forbidden;
 }
@@ -68,8 +68,8 @@ std::optional<tempo::Field> implied_field(const tempo::ConfigContents& contents,
   return field;
 }
 
-// Returns the part of tempo.yaml that the limit is about, as an entry. Known values are put in the
-// entry's `fields`, and values that depend on the environment in its `placeholders`.
+// Returns the fields of tempo.yaml that the policy's `limit` constrains, wrapped as a tenant's
+// entry. Known values go into the entry's `fields`, and ${VARIABLES} into its `placeholders`.
 tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables variables) {
   const tempo::Tenant& whole_file = config.as_tenant;
   tempo::Tenant part;
@@ -80,12 +80,13 @@ tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables
     auto& copy = (is_from_env ? part.placeholders : part.fields).emplace_back(*field);
     copy.value.has_placeholder = is_from_env;
   }
-  // One variable that replaces a section is enough to show that the environment may set the limited
-  // field.
+  // A variable such as `storage: ${STORAGE}` may set the constrained field. Adding the first such
+  // variable is enough to show that the value is unknown.
   if (const auto open_places = open_places_at(whole_file, limit.path); !open_places.empty())
     part.placeholders.push_back(*open_places.front());
-  // check_limits() does not know the sections of tempo.yaml, so a placeholder inside the limited
-  // section gets the path of the whole section.
+  // If the limit is on a whole section, each variable inside it is given the section's path.
+  // check_limits() could not relate the two otherwise, because it does not know the sections of
+  // tempo.yaml.
   for (auto& placeholder : part.placeholders)
     if (limit.is_section && is_at_or_below(placeholder.path, limit.path))
       placeholder.path = limit.path;
@@ -96,7 +97,7 @@ tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables
   return part;
 }
 
-// Returns the cost of checking this part against the limit.
+// Returns the cost of checking these fields of tempo.yaml against the policy's limit.
 std::uint64_t steps_for_config_limit(const Limit& limit, const tempo::Tenant& part) {
   constexpr std::uint64_t instructions_per_limit = 50'000;  // This is an upper bound.
   return steps_of(instructions_per_limit) + steps_for_limits({limit}, {&part, 1});

@@ -24,9 +24,8 @@ using ConfigFields = std::vector<const tempo::Field*>;
 // a whole section, such as "storage.trace".
 [[nodiscard]] ConfigFields fields_at(const tempo::Tenant& file, std::string_view path);
 
-// Returns the "open places" that may set a field at or below `path`. An open place is a variable
-// that replaces a whole section, as in `storage: ${STORAGE}`. It is stored as a Field with the
-// section's path.
+// Returns the variables that replace a whole section, as in `storage: ${STORAGE}`, and so may set a
+// field at or below `path`. Each such "open place" is stored as a Field with the section's path.
 [[nodiscard]] ConfigFields open_places_at(const tempo::Tenant& file, std::string_view path);
 
 // Returns the value that Tempo uses if the file gives the field no value. That is zero if the file
@@ -35,13 +34,14 @@ using ConfigFields = std::vector<const tempo::Field*>;
 [[nodiscard]] std::optional<tempo::Field> implied_field(const tempo::ConfigContents& contents,
                                                         std::string_view path);
 
-// Returns the part of the parsed tempo.yaml that the limit is about. If the file omits a limited
-// value, implied_field() fills it in. `variables` says whether Tempo expands ${NAME} in the file.
+// Returns the fields of tempo.yaml that the policy's `limit` constrains. If the file omits the
+// field, the result has the value that Tempo then uses. `variables` says whether Tempo expands
+// ${NAME} in the file.
 [[nodiscard]] tempo::Tenant part_under(const Limit& limit, const ReadConfig& config,
                                        Variables variables);
 
-// Estimates the CPU cost of checking a result of part_under() against the limit. Each request has a
-// budget of work, which is counted in "steps".
+// Estimates the cost of checking the fields in `part`, a result of part_under(), against the
+// policy's limit. The cost is in "steps", the unit of a request's CPU budget.
 [[nodiscard]] std::uint64_t steps_for_config_limit(const Limit& limit, const tempo::Tenant& part);
 
 }  // namespace tempo_admission::policy

@@ -1,4 +1,4 @@
-// Determines whether a default limit in tempo.yaml may apply to no tenant at all.
+// Determines whether one of the tenants' defaults in tempo.yaml may apply to no tenant at all.
 #pragma once
 
 #include <string_view>
@@ -8,8 +8,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns true if a flag or an entry of the overrides file may replace the default at `path` for
-// all tenants. An overrides file that is not known may have such an entry.
+// Returns true if a flag or the overrides file may replace the default at `path` for all tenants,
+// for example with the wildcard entry "*". An unknown overrides file is assumed to do so.
 [[nodiscard]] bool may_be_unused_default(std::string_view path, const ReadConfig& config,
                                          const ConfigMapUnderRule& config_map);
 

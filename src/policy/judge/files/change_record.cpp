@@ -1,6 +1,7 @@
-// A change record has three digests: of the files before the change, of the files after it, and of
-// the neighbour's files. The neighbour's digest cannot be verified, because the neighbour may
-// change between the mutating and the validating phase.
+// A change record is an annotation that describes a ConfigMap's last change. It has three digests:
+// of the files before the change, of the files after it, and of the "neighbour", the ConfigMap with
+// Tempo's other file. The last digest cannot be verified, because the neighbour may change between
+// the mutating and the validating phase.
 #include "policy/judge/files/change_record.hpp"
 
 #include <charconv>
@@ -30,7 +31,8 @@ namespace {
 constexpr const char* record_annotation = "tempo-admission.io/last-change";
 constexpr std::string_view unread_neighbour = "unread";
 constexpr std::chrono::hours undo_window{1};
-// This allows for the time between the two phases of a request, and for the clocks of two pods.
+// The tolerance for timestamps. It covers the delay between the mutating and the validating phase,
+// and the clock skew between two webhook pods.
 constexpr std::chrono::minutes max_clock_difference{2};
 
 std::string_view change_record_annotation_value(const kube::Object& object) {
@@ -47,8 +49,9 @@ std::string serialize_change_record(const ChangeRecord& record) {
          (record.shortens_nothing ? ".keeps" : ".may-shorten");
 }
 
-// Parses the object's record. Returns nullopt if there is none, or if the record is stale because
-// its AFTER is not `digest`, the digest of the object's files.
+// Parses the annotation that records the object's last change. `digest` is the digest of the
+// object's current files. Returns nullopt if the annotation is missing, or if it is stale because
+// it describes other files.
 std::optional<ChangeRecord> parse_change_record(const kube::Object& object,
                                                 const std::string& digest) {
   constexpr std::size_t max_bytes = 200;
@@ -102,8 +105,9 @@ std::string digest_of_files(const kube::Object& object) {
   return crypto::sha256_hex(hashed_text).substr(0, digits);
 }
 
-// Computes the true record of this write. The write is an undo if it restores the files from before
-// the last change, and that change is recent and was not an undo itself.
+// Computes the record that this write should carry in its annotation. The write is an undo if it
+// restores the files from before the last change. That change must be recent, and not an undo
+// itself.
 ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
   const kube::AdmissionRequest& request = review.request;
   current_neighbour_digest_ = digest_of_neighbour(review.neighbour);
@@ -117,20 +121,22 @@ ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
   reverted_change_ = last_change;
   const auto age = this_write_.time - last_change->time;
   this_write_.is_undo = age >= -max_clock_difference && age <= undo_window;
-  // The record of an undo identifies the old pair of files that a rollback returns to: `after` for
-  // this ConfigMap, and `neighbour_digest` for the neighbour.
+  // An undo records the state that the rollback returns to, for both of Tempo's ConfigMaps. So it
+  // keeps the other ConfigMap's digest from the time of the undone change.
   if (this_write_.is_undo) this_write_.neighbour_digest = last_change->neighbour_digest;
 }
 
-// Call this only for an undo. Returns whether the neighbour has provably shortened no retention
-// since the undone change. Otherwise the undo may not bring the old retentions back.
+// Call this only for an undo. Returns whether the ConfigMap with Tempo's other file has provably
+// shortened no retention since the undone change. Only then does the undo restore the old
+// retentions.
 bool ChangeHistory::neighbour_has_shortened_nothing() const {
   if (current_neighbour_digest_ == unread_neighbour || !reverted_change_) return false;
   const ChangeRecord& our_change = *reverted_change_;
   const std::string& old_neighbour_digest = our_change.neighbour_digest;
   const bool seems_unchanged = old_neighbour_digest == current_neighbour_digest_;
 
-  // The neighbour's record matters only if the neighbour may have changed after this ConfigMap.
+  // If the other ConfigMap has no record of a change since ours, the comparison of the digests
+  // decides alone.
   const auto neighbour_change =
       parse_change_record(review_.neighbour->stored.object(), current_neighbour_digest_);
   if (!neighbour_change || neighbour_change->time < our_change.time - max_clock_difference)
@@ -141,25 +147,27 @@ bool ChangeHistory::neighbour_has_shortened_nothing() const {
     const bool neighbour_changed_later = our_digest_in_neighbour_record == our_change.after;
     if (!neighbour_changed_later) return true;
     if (neighbour_change->is_undo) return true;  // The neighbour changed, and then changed back.
-    // The two records disagree. `old_neighbour_digest` may be forged, so only the neighbour's
-    // record is trusted.
+    // Our record says that the neighbour is unchanged, but the neighbour's record shows a later
+    // change. The digest in our record may be forged, so the neighbour's record decides.
     return neighbour_change->shortens_nothing;
   }
 
-  // The neighbour's record describes only its last change, so it proves nothing if there were
-  // several changes.
+  // The other ConfigMap has changed. Its record describes only its last change, so the record
+  // proves nothing if there were several.
   const bool neighbour_changed_once = neighbour_change->before == old_neighbour_digest;
   if (!neighbour_changed_once) return false;
-  // `helm rollback` undoes both ConfigMaps in turn. The neighbour's undo is harmless if this undo
-  // completes the old pair of files that the neighbour's record identifies.
+  // `helm rollback` reverts both ConfigMaps, one after the other. If the other ConfigMap was
+  // reverted first, its record has the digest that this ConfigMap had in the old state. Restoring
+  // those files completes the rollback, which is harmless.
   const bool completes_rollback =
       neighbour_change->is_undo && our_digest_in_neighbour_record == this_write_.after;
   return neighbour_change->shortens_nothing || completes_rollback;
 }
 
-// Returns the patch that gives the object the correct record, or nullopt if none is needed. An
-// update of the files gets a new record, and any other update keeps the stored record. A new object
-// must have no record; this webhook's patches never remove anything, so the text is set to "".
+// Returns the patch that corrects the annotation with the last change, or nullopt if it is correct.
+// An update of the files gets a new record, and any other update keeps the stored record. A new
+// object must have no record. Its annotation is set to "", because this webhook's patches never
+// remove anything.
 std::optional<kube::PatchOp> ChangeHistory::patch() const {
   const kube::Object& object = review_.request.object;
   std::string correct_text =
@@ -175,35 +183,38 @@ std::optional<kube::PatchOp> ChangeHistory::patch() const {
   return kube::PatchOp{.path = std::move(path), .value = std::move(correct_text)};
 }
 
-// Returns whether the record that the request carries is true. An honest record was written by the
-// mutating phase a moment ago, so it may differ a little from `this_write_`.
+// Returns whether `claimed`, the record in the request's annotation, is truthful. The mutating
+// phase wrote it a moment ago, so small differences from the recomputed `this_write_` are allowed.
 bool ChangeHistory::describes_this_write(const ChangeRecord& claimed) const {
   if (!changes_files() || claimed.before != this_write_.before) return false;
   if (std::chrono::abs(claimed.time - this_write_.time) > max_clock_difference) return false;
-  // A record without a writer is accepted, because it cannot exempt anyone from a limit.
+  // A record may omit the user, because that gains nothing: an undo may break a limit of the policy
+  // only if the recorded user makes it.
   if (!claimed.writer.empty() && claimed.writer != this_write_.writer) return false;
   // Falsely claiming that no retention gets shorter could let a loss pass, whereas the opposite
   // error is harmless.
   if (claimed.shortens_nothing && !this_write_.shortens_nothing) return false;
   if (!claimed.is_undo) return !this_write_.is_undo;
-  // The age of the reverted change is not checked, because the hour may have ended between the
-  // phases.
+  // The undone change may be older than `undo_window` by now, because the window may have closed
+  // after the mutating phase. So its age is not checked.
   return reverted_change_ && claimed.neighbour_digest == reverted_change_->neighbour_digest;
 }
 
-// Returns an error if the request carries a false record that a later review would believe.
+// Returns an error if the request's annotation misdescribes the change in a way that a later review
+// would believe.
 std::optional<Diagnostic> ChangeHistory::check() const {
   const kube::AdmissionRequest& request = review_.request;
   const auto claimed = parse_change_record(request.object, this_write_.after);
-  // An unchanged record is trusted only with unchanged files. Otherwise a user could store a false
-  // record first, and the files that match it in a second write.
+  // The stored annotation may be kept unchecked only if the files stay the same too. Otherwise a
+  // user could store a false record first, and the files that match it in a second write.
   const bool is_record_unchanged =
       !changes_files() && change_record_annotation_value(request.object) ==
                               change_record_annotation_value(request.old_object);
   if (!claimed || is_record_unchanged || describes_this_write(*claimed)) return std::nullopt;
-  // A ConfigMap from a backup carries the record of some other change. That record passes once it
-  // is too old for an undo. But a backdated record of the current change is refused: an undo of the
-  // neighbour would mistake this change for an old one, and ignore it.
+  // Allow restoring a ConfigMap from a backup, whose annotation describes an unrelated change. That
+  // is harmless once the change is too old to undo. But refuse a backdated record of the current
+  // change: an undo of Tempo's other ConfigMap would take this change for an old one, and ignore
+  // it.
   const bool has_expired = this_write_.time - claimed->time > undo_window + max_clock_difference;
   const bool describes_other_change = claimed->before != this_write_.before;
   if (has_expired && describes_other_change) return std::nullopt;

@@ -27,11 +27,11 @@ struct ChangeRecord {
   std::string writer = {};
   std::string before = {};
   std::string after = {};
-  // This is the digest of the neighbour's files at the time of the change. The record of an undo
-  // copies this digest from the record of the undone change.
+  // A digest of the neighbour (the ConfigMap with Tempo's other file) at the time of the change.
+  // For an undo, this is the neighbour's digest at the time of the undone change.
   std::string neighbour_digest = {};
   bool is_undo = false;           // The change reverted the previous change.
-  bool shortens_nothing = false;  // No retention gets shorter, whatever the neighbour holds.
+  bool shortens_nothing = false;  // No retention gets shorter, whatever Tempo's other file says.
 };
 
 // Compares one update with the record of the ConfigMap's last change. `review` holds the admission
@@ -48,16 +48,19 @@ class ChangeHistory {
     return reverted_change_ && !this_write_.writer.empty() &&
            reverted_change_->writer == this_write_.writer;
   }
-  // For an undo, returns whether the neighbour is known to keep every tenant's traces at least as
-  // long as it did before the undone change.
+  // Call this only for an undo. Returns whether it is certain that the neighbour, the ConfigMap
+  // with Tempo's other file, has shortened no retention since the undone change.
   [[nodiscard]] bool neighbour_has_shortened_nothing() const;
-  // Marks the new record as shortening no retention. The caller must have compared the retentions.
+  // Notes in the record of this write that it shortens no retention. The caller must have verified
+  // that.
   void record_no_retention_shortened() { this_write_.shortens_nothing = true; }
 
-  // Returns the patch that gives the object the correct record, or nullopt if it has that already.
+  // Returns the JSON patch that writes the correct record into the object's annotation, or nullopt
+  // if the annotation is already correct.
   [[nodiscard]] std::optional<kube::PatchOp> patch() const;
-  // Returns the error configmap/bad-record if the request carries a forged record. A stale record,
-  // whose `after` does not match the new files, passes because later reviews ignore it.
+  // Returns the error `configmap/bad-record` if the annotation in the request misdescribes the
+  // change. A stale annotation, whose `after` digest does not match the new files, passes because
+  // later reviews ignore it.
   [[nodiscard]] std::optional<Diagnostic> check() const;
 
  private:
@@ -68,7 +71,7 @@ class ChangeHistory {
 
   const Review& review_;
   std::string current_neighbour_digest_;
-  ChangeRecord this_write_;  // This is the true record of the update.
+  ChangeRecord this_write_;  // The record that this update should carry.
   // If the update reverts the last change, this is the record of that change. It is set even if the
   // hour for an undo is over.
   std::optional<ChangeRecord> reverted_change_;

@@ -36,7 +36,8 @@ bool is_moved_by_chart_upgrade(const Review& review, const TextRule& from, const
   const bool new_rule_checks_updates = review.is_covered_by(to.filter);
   if (!new_rule_checks_updates) return false;
 
-  // A rule checks only the ConfigMap keys that it lists. No file may escape its checks by the move.
+  // A rule checks only the ConfigMap keys that it lists. The new rule must list every key of the
+  // old rule that holds a file, or the upgrade would leave that file unchecked.
   const auto escapes_checks = [&](const std::string& key) {
     if (is_one_of(key, to.keys)) return false;
     return holds_key(request.old_object, key) || holds_key(request.object, key);

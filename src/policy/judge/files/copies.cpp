@@ -35,7 +35,8 @@ bool has_separate_rule(const Review& review, std::string_view name, std::string_
 
 }  // namespace
 
-// Returns the name of the object's original, or "" if the object is not a valid copy.
+// If the object is a valid preflight copy, returns the name of the real ConfigMap. Returns ""
+// otherwise.
 std::string_view original_of(const Review& review, const kube::Object& object) {
   const std::string_view original = copy_annotation_value(object);
   // A ConfigMap that Tempo reads is never a copy, even if it has the annotation.
@@ -46,7 +47,8 @@ std::string_view original_of(const Review& review, const kube::Object& object) {
   return has_name_of_copy && !has_separate_rule(review, object.name(), original) ? original : "";
 }
 
-// Returns the request for a copy, rewritten as this operation on the original.
+// Returns the request that creates a preflight copy, rewritten as `operation` on the real
+// ConfigMap.
 kube::AdmissionRequest for_original(const Review& review, kube::Operation operation) {
   kube::AdmissionRequest request = review.request;
   request.name = original_of(review, request.object);
@@ -67,8 +69,8 @@ std::optional<Diagnostic> check_copy_mark(const Review& review) {
   // The caller sets `is_of_copy` only for a CREATE, and only if original_of() accepts the object.
   if (review.is_of_copy) return std::nullopt;
   const std::string annotation = std::string("the annotation ") + copy_annotation;
-  // Any other new ConfigMap with the annotation has the wrong name, or has a separate rule for its
-  // name.
+  // This new ConfigMap has the annotation but is not a valid copy: either its name is wrong, or a
+  // rule of the policy selects it by that name.
   if (request.operation == kube::Operation::create)
     return diagnostic(code::configmap_bad_copy, Position(),
                       "a preflight copy must have the name of its original followed by " +

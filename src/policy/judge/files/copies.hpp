@@ -17,23 +17,25 @@
 
 namespace tempo_admission::policy {
 
-// Returns the name of the object's original, or "" if the object is not a copy.
+// If the object is a preflight copy, returns the name of the real ConfigMap that it represents.
+// Returns "" otherwise.
 [[nodiscard]] std::string_view original_of(const Review& review, const kube::Object& object);
 
 // Returns the reviewed request, rewritten as `operation` on the original ConfigMap. The reviewed
 // request must create a preflight copy.
 [[nodiscard]] kube::AdmissionRequest for_original(const Review& review, kube::Operation operation);
 
-// Returns the error configmap/bad-copy if the request misuses the annotation copy-of. Only a new,
-// validly named copy may get the annotation, and no update of a copy may change it.
+// Returns the error `configmap/bad-copy` if the request misuses the annotation `copy-of`. The
+// annotation may be set only when a ConfigMap named ORIGINAL-preflight is created, and no update of
+// that copy may change it.
 [[nodiscard]] std::optional<Diagnostic> check_copy_mark(const Review& review);
 
 // Returns the finding configmap/not-read, which says why a copy was not compared with its original.
 [[nodiscard]] Diagnostic original_not_read(const Review& review, const std::string& reason);
 
-// Returns whether the preflight copy has the label that lets it pass unchecked if its original
-// cannot be read. Without the original, old errors would look new and be refused, which could block
-// an urgent upgrade.
+// Returns whether the preflight copy has the label `only-compare`. Such a copy passes unchecked if
+// the real ConfigMap cannot be read. Otherwise the errors that the real ConfigMap already has would
+// look new, and could block an urgent upgrade.
 [[nodiscard]] inline bool is_only_for_comparing(const kube::Object& copy) {
   return copy.labels().find("tempo-admission.io/only-compare") == "true";
 }

@@ -99,7 +99,8 @@ TempoFile FilesOfWrite::in_setup(TextFormat format, const ChosenVersion& version
                  .format = format,
                  .version = &reading->version,
                  .of_setup = &*reading};
-  // A setup does not record the keys of its files, so the usual key is assumed.
+  // A `Setup` does not record the ConfigMap keys of its files, so the first key of the first rule
+  // for this kind of file is assumed.
   const auto rule = std::ranges::find(review_.rules, format, &TextRule::format);
   if (rule != review_.rules.end()) file.key = rule->keys.front();
   return file;
@@ -161,8 +162,8 @@ TempoFile FilesOfWrite::find(TextFormat format, Side side) {
 
 std::optional<FileChange> FilesOfWrite::complete_with_neighbour(const FileChange& change) const {
   Neighbour& neighbour = *review_.neighbour;
-  // The rules have finished checking the stored files, so the remaining budget for those files can
-  // be spent on a large neighbour.
+  // Give the fetched ConfigMap more CPU budget, in case it is large. The rules have finished with
+  // the stored files, so the rest of that budget is free.
   neighbour.effort.take_rest_of(readings_.before.effort());
   const TempoFile fetched = in_neighbour(neighbour.rule.format);
   const FileChange completed = change.with_unchanged_file(fetched);

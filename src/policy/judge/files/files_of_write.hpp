@@ -1,6 +1,8 @@
-// Finds tempo.yaml and the overrides file for the rules that need both. Each file is in the written
-// object, in its neighbour ConfigMap, or in the `Setup`. Rules do not search these sources
-// directly.
+// Finds tempo.yaml and the overrides file for the checks that need both, so that the checks need
+// not search themselves. A file can have three sources:
+// - the object that the request writes;
+// - the "neighbour", a fetched ConfigMap that holds Tempo's other file;
+// - the `Setup`, which has the files that the caller already knows, as from a repository.
 #pragma once
 
 #include <list>
@@ -28,8 +30,9 @@ enum class Side : bool { stored, written };
   return format == TextFormat::config ? TextFormat::overrides : TextFormat::config;
 }
 
-// Gives access to Tempo's two files before and after a write. A review has one instance for each
-// reading: with and without expansion of variables. It borrows both constructor arguments.
+// Gives access to Tempo's two files before and after a write. A review may check the files both
+// with and without expanding ${VARIABLES}, and has one instance for each pass. It borrows both
+// constructor arguments.
 class FilesOfWrite {
  public:
   FilesOfWrite(const Review& review, ReviewReadings& readings)
@@ -37,54 +40,57 @@ class FilesOfWrite {
 
   [[nodiscard]] ReviewReadings& readings() const { return readings_; }
 
-  // Returns a TempoFile for `text`, which is one of the files that `config_map.rule` checks on that
-  // side of the write. Pass null for a missing file.
+  // Wraps `text` as a TempoFile. `text` is a file that `config_map.rule` checks in the stored or
+  // the new object, as `side` says. Pass null for a missing file.
   [[nodiscard]] TempoFile under(const ConfigMapUnderRule& config_map, Side side,
                                 const ConfigMapText* text) const;
-  // Returns tempo.yaml if the rule is for overrides, and the overrides file if the rule is for
-  // tempo.yaml. The file comes from the same object, even if no rule selects it there, or else from
-  // the setup.
+  // Returns Tempo's other file: tempo.yaml if the rule checks the overrides, and vice versa. The
+  // file comes from the same object, even if no rule selects it there, or else from the files that
+  // the caller supplied in the `Setup`.
   [[nodiscard]] TempoFile counterpart(const ConfigMapUnderRule& config_map, Side side);
-  // Returns the tempo.yaml that belongs to the overrides that the rule checks: the result of
-  // counterpart(), or else the neighbour's file. Returns null if neither can be read.
+  // Returns the tempo.yaml that goes with the overrides that the rule checks. It is looked up in
+  // the same object, then in the `Setup`, then in the fetched ConfigMap. Returns null if it is
+  // missing, unreadable or from another installation.
   [[nodiscard]] const ReadConfig* config_for_tenants(const ConfigMapUnderRule& config_map,
                                                      Side side);
 
-  // Returns every file on that side of the write that a rule selects as a tempo.yaml.
+  // Returns every file that a rule selects as a tempo.yaml, in the stored or the new object.
   [[nodiscard]] std::vector<const ConfigMapText*> configs(const ConfigMapUnderRule& config_map,
                                                           Side side) const;
-  // Returns the keys of the rules for tempo.yaml that select the object on either side.
+  // Returns the data keys of all rules for tempo.yaml that select the stored or the new object.
   [[nodiscard]] std::set<std::string> config_keys(const ConfigMapUnderRule& config_map) const;
 
-  // Return the file of this format from the setup or from the neighbour. The result has the origin
-  // `unknown` if that source does not provide this format.
+  // These return tempo.yaml or the overrides file from one source: the caller's `Setup`, or the
+  // fetched ConfigMap. If that source does not provide the file, the result's `origin` is
+  // `unknown`.
   [[nodiscard]] TempoFile in_setup(TextFormat format, const ChosenVersion& version);
   [[nodiscard]] TempoFile in_neighbour(TextFormat format) const;
 
-  // Return whether the reviewed ConfigMap and its neighbour belong to the same Tempo installation.
-  // A neighbour is often guessed from its name, and the path of the overrides file in tempo.yaml
-  // can show that the guess is wrong. The result is true if there is no neighbour.
+  // These return whether the reviewed and the fetched ConfigMap belong to the same Tempo
+  // installation. The two are often paired only by their names, and the path of the overrides file
+  // in tempo.yaml can show that this guess is wrong. The result is true if the review has no second
+  // ConfigMap.
   [[nodiscard]] bool is_same_installation(const tempo::Setting& overrides_path) const;
   [[nodiscard]] bool is_same_installation(const ReadConfig& config) const;
 
-  // Stores each rule's check of the object's files, in the order of the policy. Call this before
-  // any of the member functions below.
+  // Stores the evaluations, one for each rule that checks the object, in the order of the policy.
+  // Call this before any of the member functions below.
   void set_evaluations(std::vector<ConfigMapUnderRule*> evaluations) {
     evaluations_ = std::move(evaluations);
   }
   [[nodiscard]] std::span<ConfigMapUnderRule* const> evaluations() const { return evaluations_; }
-  // Returns the check of the rule that is responsible for a file of this format: the first rule
-  // that also selects the stored object, or else the first rule. Returns null if no rule checks
-  // such a file in the object.
+  // Returns the evaluation of the rule that is responsible for this kind of file, or null if no
+  // rule checks such a file in the object. The first rule that also selects the stored object is
+  // preferred, and otherwise the first rule is used.
   [[nodiscard]] ConfigMapUnderRule* find_evaluation(TextFormat format) const;
   [[nodiscard]] TempoFile in_object(TextFormat format, Side side) const;
   [[nodiscard]] FileChange in_object() const;
-  // Returns the file from the object if a rule checks it there, else from the neighbour, else from
-  // the setup.
+  // Returns the file from the reviewed object if a rule checks it there, else from the fetched
+  // ConfigMap, else from the caller's `Setup`.
   [[nodiscard]] TempoFile find(TextFormat format, Side side);
-  // Adds the neighbour's file to both sides of the change, for a rule whose verdict depends on that
-  // file. The review must have a neighbour. If the file cannot be read, this returns nullopt, and
-  // the failure is reported to the user.
+  // Returns `change` with the missing file filled in from the neighbour, the fetched ConfigMap. The
+  // review must have a neighbour. If its file cannot be read, this returns nullopt and has the
+  // failure reported to the user, so call it only if the verdict depends on that file.
   [[nodiscard]] std::optional<FileChange> complete_with_neighbour(const FileChange& change) const;
 
  private:

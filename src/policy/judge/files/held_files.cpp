@@ -35,9 +35,9 @@ void retarget_rule_to_key(const std::string& key, TextRule& rule) {
   rule.keys = {key};
 }
 
-// Adapts the rules to the files in a Kubernetes object. `question` has the request, and its
-// `holder.keys` has the data key from which Tempo reads each kind of file. If no rule checks such a
-// key, all rules for that kind of file are pointed at the key.
+// Ensures that the rules check the data keys from which Tempo reads its files
+// (`question.holder.keys`). If no rule checks such a key, all rules for that kind of file are
+// changed to check it.
 void adapt_rules_to_mounted_keys(const Model& model, const Question& question,
                                  std::vector<TextRule>& rules) {
   const Review with_original_rules{question, model};
@@ -68,8 +68,8 @@ ObjectFilter drop_undecidable_conditions(ObjectFilter filter, const kube::Planne
   if (namespace_name.empty()) filter.namespaces.clear();
   const bool knows_chart = planned.labels.contains(std::string(helm_chart_label));
   if (!knows_chart) filter.chart.reset();
-  // A rule can require the label app.kubernetes.io/name=tempo. The label of a Tempo chart meets
-  // that requirement too, so both labels must be known to test it.
+  // An object meets the requirement app.kubernetes.io/name=tempo either by that label or by the
+  // helm.sh/chart label of a Tempo chart. So the requirement can be tested only if both are known.
   const bool knows_both_labels = knows_chart && planned.is_label_known(std::string(name_label));
   if (!knows_both_labels) filter.drop_name_requirement();
   std::erase_if(filter.selector.requirements,
@@ -79,9 +79,9 @@ ObjectFilter drop_undecidable_conditions(ObjectFilter filter, const kube::Planne
 
 }  // namespace
 
-// Returns the indexes of the rules for a file in the planned object. Rules that match in full are
-// preferred. Without any, label selectors and keys are ignored, since the file is known to be
-// Tempo's.
+// Returns the indexes of the rules for a file in a ConfigMap that is yet to be generated. Rules
+// that match in full are preferred. If there are none, label selectors and keys are ignored, since
+// the file is known to be Tempo's.
 std::vector<std::size_t> find_rules_for_planned_object(const Model& model, TextFormat format,
                                                        const kube::PlannedObject& planned,
                                                        std::string_view namespace_name) {
@@ -119,8 +119,9 @@ TextRule make_warning_only_rule(TextFormat format, const std::string& key) {
   return rule;
 }
 
-// Adapts the rules to a file that is not in a Kubernetes object yet. If no rule that selects the
-// file covers the request's operation, a rule that only warns is added.
+// Adapts the rules to a file that is not in a Kubernetes object yet, such as a tempo.yaml on disk.
+// The rules that would select the file stay on, and the rest are turned off. If no remaining rule
+// covers the request's operation, a rule that only warns is added.
 void adapt_rules_to_standalone_file(const Model& model, const Question& question,
                                     std::vector<TextRule>& rules) {
   const Holder& holder = question.holder;

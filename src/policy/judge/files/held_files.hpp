@@ -23,11 +23,11 @@ namespace tempo_admission::policy {
     const Model& model, TextFormat format, const kube::PlannedObject& planned,
     std::string_view namespace_name);
 
-// Returns a copy of the policy's rules (`model.texts`) in the same order, adapted to one request.
-// `question` has the request, and its `holder` says what holds Tempo's file:
-// - A Kubernetes object holds the file. If no rule checks the file's key, the rules for that kind
-//   of file get this key and lose their label selectors.
-// - No object holds the file yet, as with a tempo.yaml on disk. Only the rules from
+// Returns a copy of the policy's rules (`model.texts`), adapted so that they check a file that is
+// known to be Tempo's. The order is kept. `question.holder` says where the file is:
+// - In a Kubernetes object. If no rule checks the file's key, the rules for that kind of file get
+//   this key and lose their label selectors.
+// - Outside any object, as with a tempo.yaml on disk. Only the rules from
 //   find_rules_for_planned_object() stay on. If none is left, a rule is appended that only warns of
 //   errors.
 [[nodiscard]] std::vector<TextRule> rules_for_holder(const Model& model, const Question& question);

@@ -41,8 +41,8 @@ tempo::ConfigSettings config_parse_options_for(const ConfigMapUnderRule& config_
   return options;
 }
 
-// The setup has the tempo.yaml and the containers' flags that are known in advance, for example
-// from the manifests in a repository. EffectiveConfig combines the file with the flags.
+// Returns whether the legacy format is enabled by the tempo.yaml or the containers' flags that the
+// caller supplied (`Setup`), for example from the manifests in a repository.
 bool is_legacy_enabled_by_setup(const ConfigMapUnderRule& config_map) {
   const Setup& setup = config_map.review.setup;
   const tempo::ConfigSettings options = config_parse_options_for(config_map);
@@ -56,8 +56,8 @@ bool is_legacy_enabled_by_setup(const ConfigMapUnderRule& config_map) {
   return tempo::EffectiveConfig(std::move(sources)).allows_flat_tenants();
 }
 
-// Returns whether to assume that enable_legacy_overrides is on, because the neighbour's new
-// tempo.yaml may not be stored yet: Helm creates the overrides first, and a dry run stores nothing.
+// Returns whether to assume that `enable_legacy_overrides` is on. The tempo.yaml that turns it on
+// may not be stored yet: Helm creates the overrides first, and a dry run stores nothing.
 bool may_assume_legacy_setting(const Neighbour& neighbour, const kube::AdmissionRequest& request) {
   // The assumption is made only under `strictUpdates`. The review of the workload later catches a
   // wrong assumption, unless the policy has `workloadMode: off`.
@@ -87,16 +87,16 @@ bool has_config_in_same_object(const Review& review) {
   });
 }
 
-// Returns whether Tempo may run with the setting although this review cannot see it. That happens
-// if the API server sends the overrides without tempo.yaml, and the policy does not state the
-// setting. Other callers, such as the command `check`, can supply both files.
+// Returns whether Tempo may run with `enable_legacy_overrides` although this review cannot see it.
+// That happens if the API server sends the overrides without tempo.yaml, and the policy does not
+// state the setting. Other callers, such as the command `check`, can supply both files.
 bool may_overlook_legacy_setting(const Review& review) {
   const bool is_from_api_server = review.has_writer();
   const bool is_stated_by_policy = review.model.tempo.legacy_overrides.has_value();
   return is_from_api_server && !is_stated_by_policy && !has_config_in_same_object(review);
 }
 
-// Makes the webhook's response mention the failure if the neighbour's tempo.yaml could not be read.
+// Makes the webhook's response mention it if the fetched tempo.yaml could not be read.
 void request_report_if_unread(Neighbour& neighbour) {
   const bool is_too_large = neighbour.effort.is_spent();
   if (neighbour.is_unread || is_too_large) neighbour.should_report_unread = true;
@@ -113,7 +113,7 @@ std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
   const Review& review = config_map.review;
   if (problem.code != code::overrides_legacy_format.code || !may_overlook_legacy_setting(review))
     return std::nullopt;
-  // An unread neighbour may be the reason why the setting was overlooked.
+  // The setting may have been missed because the ConfigMap with tempo.yaml could not be read.
   if (review.neighbour != nullptr) request_report_if_unread(*review.neighbour);
   Diagnostic problem_with_hint = problem;
   problem_with_hint.hint.insert(

@@ -9,7 +9,7 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether the setting is on in one of two places:
+// Returns whether `enable_legacy_overrides` is on in one of two places:
 // - the flags and the tempo.yaml that are known in advance, as from a repository's manifests;
 // - the separate ConfigMap with tempo.yaml, if the webhook has fetched it.
 //
@@ -17,12 +17,12 @@ namespace tempo_admission::policy {
 // config_map.choose_versions() first, to decide which version of Tempo reads the files.
 [[nodiscard]] bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map);
 
-// If `problem` reports the legacy format and the webhook may have missed the setting that allows
-// it, returns a copy whose hint tells the user to state the setting in the policy. Otherwise
-// returns nullopt.
+// Helps a user whose overrides are rejected for their legacy format, although Tempo may run with
+// `enable_legacy_overrides` unknown to the webhook. Returns a copy of `problem` whose hint says to
+// state that setting in the policy. Returns nullopt in all other cases.
 //
-// If the setting may have been missed because the ConfigMap with tempo.yaml could not be read, this
-// function also makes the webhook's response mention that failure.
+// If the ConfigMap with tempo.yaml could not be read, this function also makes the webhook's
+// response mention that failure.
 [[nodiscard]] std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                                      const Diagnostic& problem);
 

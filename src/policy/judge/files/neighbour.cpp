@@ -29,12 +29,12 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The neighbour's work budget is the budget for the reviewed files, divided by this number.
+// The fetched ConfigMap gets this fraction (1/N) of the CPU budget for the reviewed files.
 constexpr std::uint64_t neighbour_budget_divisor = 4;
 
-// Creates a synthetic rule for the neighbour, because files are always read under a rule. The rule
-// only lists the data keys to try: first the keys of the policy's rules for that kind of file, and
-// then the key that Tempo's charts use.
+// Creates a synthetic rule for the fetched ConfigMap, because the code that reads files needs a
+// rule. The rule only lists the data keys to try: first the keys of the policy's rules for that
+// kind of file, and then the key that Tempo's charts use.
 TextRule make_rule_for_neighbour(const Review& review, TextFormat format) {
   TextRule joint_rule;
   joint_rule.format = format;
@@ -131,8 +131,8 @@ Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
       effort(review.model.text_steps / neighbour_budget_divisor),
       is_guarded(review.model.has_strict_updates) {}
 
-// Returns a finding that tells the user why the neighbour's file was not read. The user is told
-// only if some check needed the file, and has therefore set `should_report_unread`.
+// Returns a finding that tells the user why this ConfigMap's file was not read. Returns nullopt
+// unless a check needed the file and has set `should_report_unread`.
 std::optional<Diagnostic> Neighbour::remark() const {
   if (!should_report_unread) return std::nullopt;
   // is_absent() means that the ConfigMap does not exist, rather than that fetching it failed.
@@ -152,24 +152,24 @@ std::optional<Diagnostic> Neighbour::remark() const {
                     "tempo.neighbours of the policy");
 }
 
-// Points `text` to the file under the first possible key that the neighbour has. `text` stays null
-// if there is no such file, or if unpacking it fails. `readings` unpacks and parses the neighbour's
-// files on demand, and `version` is the version of Tempo to parse them for.
+// Locates the file in the fetched ConfigMap, under the first candidate key that exists. `text`
+// stays null if there is no such file, or if unpacking it fails. The file is parsed later, on
+// demand.
 NeighbourFile::NeighbourFile(const Review& review, Variables variables)
     : readings(review, review.neighbour->stored.object(), review.neighbour->effort, variables),
       version(choose_version({review.model.tempo, review.setup, review.terms},
                              review.neighbour->rule, review.neighbour->stored.object())) {
-  // Stored overrides may be in the legacy format. Their retentions count even if the new tempo.yaml
-  // forbids that format, so it is always accepted here.
+  // Always accept the legacy format here. The retentions in stored overrides count even if the new
+  // tempo.yaml forbids their format.
   version.enables_legacy = true;
   const ConfigMapText* first_file = readings.first_text(review.neighbour->rule);
   if (first_file != nullptr && !first_file->fault) text = first_file;
   review.neighbour->is_unread = text == nullptr;
 }
 
-// Returns the neighbour's file. Its ${VARIABLES} are expanded only if they are expanded in
-// `reviewed_files`. A review tries both ways if it does not know Tempo's flags, so the file is
-// cached once for each way.
+// Returns the file of the fetched ConfigMap, with ${VARIABLES} expanded only if they are expanded
+// in `reviewed_files`. A review that does not know Tempo's flags tries both ways, so both results
+// are cached.
 NeighbourFile& read_neighbour_file(const Review& review, const Readings& reviewed_files) {
   const Variables variables = reviewed_files.variables();
   std::unique_ptr<NeighbourFile>& file = review.neighbour->files[variables];

@@ -29,7 +29,7 @@ enum class PairedBy : std::uint8_t {
   chart_names  // The names are NAME-config and NAME-runtime, as in the chart tempo-distributed.
 };
 
-// Identifies a neighbour before it is fetched.
+// Identifies the ConfigMap with Tempo's other file, before it is fetched.
 struct NeighbourName {
   std::string name;
   TextFormat format = TextFormat::config;  // The neighbour holds this kind of file.
@@ -39,10 +39,12 @@ struct NeighbourName {
 // Returns whether a rule of the policy checks a file of this kind in the new object.
 [[nodiscard]] bool has_selected_file(const Review& review, TextFormat format);
 
-// Returns which ConfigMap to fetch, or nullopt if the review needs no neighbour or none is known.
+// Returns which ConfigMap holds Tempo's other file and must be fetched. Returns nullopt if the
+// review needs no second ConfigMap, or if its name is not known.
 [[nodiscard]] std::optional<NeighbourName> neighbour_of(const Review& review);
 
-// Holds the file that is in the neighbour. Borrows the review, which must have a neighbour.
+// Holds the tempo.yaml or overrides file of the fetched ConfigMap. Borrows the review, whose
+// `neighbour` must not be null.
 struct NeighbourFile {
   // `variables` says whether ${NAME} in the file is expanded, as Tempo does if it runs with
   // -config.expand-env.
@@ -53,11 +55,11 @@ struct NeighbourFile {
   const ConfigMapText* text = nullptr;  // Null if the file is missing or cannot be unpacked.
 };
 
-// Holds the fetched neighbour during one review, and what the checks have learned from it.
+// Holds the ConfigMap with Tempo's other file, which was fetched for one review.
 struct Neighbour {
   Neighbour(const Review& review, const NeighbourName& identity);
 
-  // Returns a message for the user if a check needed the neighbour's file and could not read it.
+  // Returns a message for the user if a check needed this ConfigMap's file and could not read it.
   [[nodiscard]] std::optional<Diagnostic> remark() const;
 
   // Returns whether the two ConfigMaps really belong together. `overrides_path` is where tempo.yaml
@@ -67,31 +69,33 @@ struct Neighbour {
   std::string name;
   PairedBy paired_by;
   FetchedObject stored;  // The ConfigMap, or the reason why it could not be fetched.
-  TextRule rule;  // A synthetic rule that only gives the format and the possible keys of the file.
-  // The neighbour has its own budget of work, so that a huge neighbour cannot keep the reviewed
-  // object from being checked.
+  // A synthetic rule, which only gives the kind of file and the data keys to look under.
+  TextRule rule;
+  // This ConfigMap has its own CPU budget, so that its size cannot keep the reviewed object from
+  // being checked.
   Effort effort;
-  // True if the policy has `strictUpdates`. A check may then rely on the neighbour's contents,
-  // because an edit of the neighbour that loses traces is refused, even if only both files together
-  // show the loss.
+  // True if checks may rely on this ConfigMap's contents, which requires `strictUpdates` in the
+  // policy. That option refuses any later edit of this ConfigMap that loses traces, even if only
+  // both files together show the loss.
   bool is_guarded;
 
-  // read_neighbour_file() caches its results here, and sets `is_unread` if a result has no text.
+  // read_neighbour_file() caches the file here, and sets `is_unread` if it is missing or cannot be
+  // unpacked.
   std::map<Variables, std::unique_ptr<NeighbourFile>> files;
   bool is_unread = false;
 
-  // A check sets this flag if its verdict depends on the file, and it could not read all of the
-  // file. Only then does remark() report the failure.
+  // Makes remark() tell the user that the file could not be read in full. A check sets this only if
+  // its verdict depends on the file.
   bool should_report_unread = false;
 };
 
-// Returns whether the review has a neighbour that should hold tempo.yaml.
+// Returns whether tempo.yaml is expected in a second ConfigMap, rather than in the reviewed one.
 [[nodiscard]] inline bool has_config_elsewhere(const Review& review) {
   return review.neighbour != nullptr && review.neighbour->rule.format == TextFormat::config;
 }
 
-// Returns the neighbour's file, in which variables are expanded only if they are expanded in
-// `reviewed_files`. The result belongs to `review.neighbour`, which must not be null.
+// Returns the file of the fetched ConfigMap, `review.neighbour`, which owns the result and must not
+// be null. ${VARIABLES} in the file are expanded only if they are expanded in `reviewed_files`.
 [[nodiscard]] NeighbourFile& read_neighbour_file(const Review& review,
                                                  const Readings& reviewed_files);
 

@@ -21,8 +21,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// The work budget does not cover the search of other keys, so these two limits bound it. Both are
-// listed in docs/limits.md.
+// The search for Tempo's files under unusual keys is not charged to the CPU budget, so these two
+// maximums bound it. Both are listed in docs/limits.md.
 constexpr std::size_t max_other_keys = 16;
 constexpr std::size_t max_other_file_bytes = 8U << 10;
 
@@ -38,8 +38,8 @@ bool is_unused_duplicate_file(const FileUnderOtherKey& file,
                               const kube::AdmissionRequest& request) {
   const auto config = request.object.data().find("tempo.yaml");
   if (file.format == TextFormat::config) return config.has_value();
-  // Without an overrides.yaml, this file may be the one that Tempo reads, because a volume's
-  // `items` can mount it under another name.
+  // The file is unused only if the ConfigMap also has an overrides.yaml. Otherwise Tempo may read
+  // this file even if tempo.yaml does not mention it, because a volume's `items` can rename it.
   const bool is_referenced_by_config =
       config && config->find('/' + std::string(file.key)) != std::string_view::npos;
   return !is_referenced_by_config && request.object.data().contains("overrides.yaml");

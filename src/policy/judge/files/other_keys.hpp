@@ -1,4 +1,5 @@
-// Finds Tempo's files under data keys that no rule checks, in a ConfigMap that a rule does select.
+// Finds Tempo's files under unusual data keys, such as "limits.yaml". They go unchecked if a rule
+// selects the ConfigMap but does not list the key.
 #pragma once
 
 #include <string_view>
@@ -20,9 +21,9 @@ struct FileUnderOtherKey {
 // show which files Tempo reads.
 [[nodiscard]] std::vector<FileUnderOtherKey> files_under_other_keys(const Review& review);
 
-// In the webhook, adds a warning for each result of files_under_other_keys(). The offline commands
-// already list those files as not checked, so for them this only withdraws the verdict that Tempo
-// loads the ConfigMap.
+// Warns about each of Tempo's files that goes unchecked because no rule lists its key. Only the
+// webhook warns, because the offline commands already list such files. For those commands, this
+// only resets the verdict "Tempo loads the ConfigMap" to unknown.
 void note_files_under_other_keys(const Review& review, Decision& decision);
 
 }  // namespace tempo_admission::policy

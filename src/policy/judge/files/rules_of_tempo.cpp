@@ -32,9 +32,9 @@ bool selects_reviewed_object(const TextRule& rule, const Review& review,
   return selects(filter, object, review.request);
 }
 
-// Returns whether the rule selects the neighbour, which is the ConfigMap with Tempo's other file. A
-// neighbour that is not stored yet is assumed to get the labels of the reviewed `object`, because
-// both come from one Helm release.
+// Returns whether the rule selects the ConfigMap with Tempo's other file. If that ConfigMap is not
+// stored yet, it is assumed to get the labels of the reviewed `object`, because both come from one
+// Helm release.
 bool selects_neighbour(const TextRule& rule, const Review& review, const kube::Object& object) {
   if (review.neighbour == nullptr) return false;
   const kube::Object& stored = review.neighbour->stored.object();
@@ -57,9 +57,10 @@ bool has_active_tenant_limits(const TextRule& rule) {
   return rule.format == TextFormat::overrides && rule.mode != Mode::off && !rule.limits.empty();
 }
 
-// Returns the indexes of the rules that select the object with the overrides file, if the setup
-// identifies that object. The offline command `check` and the review of a workload can identify it,
-// because they see how Tempo is set up. The review of a ConfigMap cannot.
+// Returns the indexes of the rules that select the object with the overrides file. The result is
+// empty unless the caller has identified that object in `review.setup`. The command `check` and the
+// review of a workload can do so, because they see what Tempo mounts. The review of a ConfigMap
+// cannot.
 std::vector<std::size_t> rules_of_known_overrides_object(const Review& review) {
   const auto& overrides_object = review.setup.overrides_object;
   if (!overrides_object) return {};
@@ -69,8 +70,8 @@ std::vector<std::size_t> rules_of_known_overrides_object(const Review& review) {
 
 }  // namespace
 
-// Returns indexes in `review.model.texts`, the list of the policy's rules for files.
-// `overrides_path` is where tempo.yaml expects the overrides file.
+// Returns the rules whose limits the tenants' defaults must meet, as indexes into
+// `review.model.texts`. `overrides_path` is where tempo.yaml expects the overrides file.
 std::vector<std::size_t> find_applicable_tenant_rules(const Review& review,
                                                       const kube::Object& object,
                                                       std::string_view overrides_path) {

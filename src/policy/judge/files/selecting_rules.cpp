@@ -36,10 +36,10 @@ bool rule_selects_new_object(const TextRule& rule, const kube::AdmissionRequest&
          selects(rule.filter, request.object, request) && holds_file_of_rule(rule, request.object);
 }
 
-// Returns whether the filter selects the stored object, and the stored or the new object has the
-// rule's file. Both objects are searched, or else an update could add a file and remove the
-// selected label at once, and the file would go unchecked. Tempo would still read it, because pods
-// mount a ConfigMap by name.
+// Returns whether the rule selects the stored object, and either the stored or the new object has
+// the rule's file. The new object counts because one update could add the file and remove the
+// selected label. The file would go unchecked, yet Tempo would read it, because pods mount a
+// ConfigMap by name.
 bool rule_selects_stored_object(const TextRule& rule, const kube::AdmissionRequest& request) {
   const auto& stored = request.old_object;
   if (!stored.present() || !selects(rule.filter, stored, request)) return false;
@@ -48,15 +48,16 @@ bool rule_selects_stored_object(const TextRule& rule, const kube::AdmissionReque
   return new_object_has_file || holds_file_of_rule(rule, stored);
 }
 
-// A filter can be limited to some versions of a Helm chart, so an upgrade of the chart can move a
-// ConfigMap between rules. Returns the rule to which this request moves it from `rule`, or null.
+// Returns the rule that takes the ConfigMap over from `rule` in this request, or null. That happens
+// in a chart upgrade, if the two rules select different versions of the Helm chart.
 const TextRule* rule_after_upgrade(const Review& review, const TextRule& rule) {
   for (const TextRule& later_rule : review.rules)
     if (is_moved_by_chart_upgrade(review, rule, later_rule)) return &later_rule;
   return nullptr;
 }
 
-// Returns the rule from which this request moves the ConfigMap to `rule`, or null.
+// Returns the rule that selected the ConfigMap until this chart upgrade moved it to `rule`, or
+// null.
 const TextRule* rule_before_upgrade(const Review& review, const TextRule& rule) {
   for (const TextRule& earlier_rule : review.rules)
     if (is_moved_by_chart_upgrade(review, earlier_rule, rule)) return &earlier_rule;
@@ -75,8 +76,8 @@ bool is_for_request(const TextRule& rule, const Review& review) {
   return request.operation != kube::Operation::remove || judges_deletion(rule);
 }
 
-// Pairs the reviewed ConfigMap with the rule, and records whether the stored and the new object are
-// under the rule. Returns nullopt if the rule has nothing to check.
+// Starts the rule's evaluation of the reviewed ConfigMap, and records whether the rule selects the
+// stored and the new object. Returns nullopt if the rule has nothing to check.
 std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRule& rule,
                                              FilesOfWrite& files) {
   const bool was_selected = rule_selects_stored_object(rule, review.request);
@@ -96,9 +97,9 @@ std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRul
     config_map.was_selected = true;
   }
   if (const TextRule* later_rule = is_selected ? nullptr : rule_after_upgrade(review, rule)) {
-    // An upgrade takes the ConfigMap to a later rule, which validates the new files. This rule
-    // still applies if it restricts who may change tenants, or how. For that check the new object
-    // counts as selected, as long as it has the file.
+    // A chart upgrade hands the ConfigMap over to another rule, which validates the new files. But
+    // if this rule restricts who may change tenants, or how, those restrictions still apply to the
+    // upgrade. So the new object counts as selected, as long as it has the file.
     if (!protects_tenants(rule)) return std::nullopt;
     config_map.later_rule = later_rule;
     config_map.is_selected = holds_file_of_rule(rule, review.request.object);

@@ -128,8 +128,8 @@ RetentionAndStorage FilePair::retention_and_storage(
   if (sources.layers.empty())
     sources.missing_config_reason =
         has_config() ? "the stored tempo.yaml cannot be read" : "tempo.yaml is in another object";
-  // A file from the setup is already known to belong with the other file. Otherwise only the
-  // overrides path in tempo.yaml shows whether Tempo reads this overrides file.
+  // Unless a file comes from the caller's `Setup`, it is not certain that Tempo reads this
+  // overrides file. Pass its name, so that it is compared with the overrides path in tempo.yaml.
   if (config.of_setup == nullptr && overrides.of_setup == nullptr)
     sources.overrides_name = overrides.key;
   return collect_retention_and_storage(std::move(sources), setup);

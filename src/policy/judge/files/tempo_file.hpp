@@ -21,7 +21,8 @@
 
 namespace tempo_admission::policy {
 
-// Caches the parse results for a file from the `Setup`, as `Readings` does for an object's files.
+// Caches the parse results for a file that the caller supplied in the `Setup`. (`Readings` does the
+// same for the files of a Kubernetes object.)
 struct SetupReading {
   const Text* text = nullptr;
   ChosenVersion version;
@@ -38,8 +39,8 @@ struct TempoFile {
   TextFormat format = TextFormat::config;
   std::string_view key = {};               // A missing file has the first key of its rule.
   const ChosenVersion* version = nullptr;  // The version of Tempo that reads the file.
-  // The next three members are set for a file in the object or its neighbour. `text` is null if the
-  // file is missing.
+  // The next three members are set for a file in the reviewed object or in a fetched ConfigMap.
+  // `text` is null if the file is missing.
   const TextRule* rule = nullptr;
   Readings* readings = nullptr;
   const ConfigMapText* text = nullptr;
@@ -48,13 +49,13 @@ struct TempoFile {
   [[nodiscard]] bool is_present() const { return text != nullptr || of_setup != nullptr; }
   // Returns whether the file is present, and its contents could not be determined.
   [[nodiscard]] bool is_unreadable() const;
-  // Returns whether Tempo rejects the file. A tempo.yaml from the setup is only decoded, and not
-  // validated.
+  // Returns whether Tempo would reject the file. If a tempo.yaml comes from the caller's `Setup`,
+  // only decoding errors count, because that file is not validated here.
   [[nodiscard]] bool is_refused() const;
   // Returns whether all of the file is known, and Tempo may load it.
   [[nodiscard]] bool is_usable() const;
-  // Returns whether messages may quote the file. The requesting user may have no right to read a
-  // neighbour or a Secret.
+  // Returns whether messages may quote the file. They may not quote a fetched ConfigMap or a
+  // Secret, because the requesting user may have no right to read it.
   [[nodiscard]] bool may_be_quoted() const;
   [[nodiscard]] bool has_same_text(const TempoFile& other) const;
 
@@ -66,7 +67,7 @@ struct TempoFile {
   void add_to(tempo::ConfigSources& sources) const;
 };
 
-// Holds both files on one side of a write. At most one of them is of unknown origin.
+// Holds Tempo's two files, either before or after a write. At least one has a known `origin`.
 struct FilePair {
   TempoFile config;
   TempoFile overrides;
@@ -84,8 +85,8 @@ struct FilePair {
   [[nodiscard]] bool is_refused() const { return overrides.is_refused() || config.is_refused(); }
   // Returns whether both pairs have the same contents, and are for the same release of Tempo.
   [[nodiscard]] bool is_same(const FilePair& other) const;
-  // Returns whether Tempo may really be `version` rather than the assumed version, and that version
-  // would load this tempo.yaml.
+  // Returns whether `version` is another release of Tempo that may be running, since the real
+  // release is uncertain, and would load this tempo.yaml.
   [[nodiscard]] bool may_be_read_by(tempo::Version version) const;
 
   // Estimates the CPU instructions for retention_and_storage(), and for looking up a suppression

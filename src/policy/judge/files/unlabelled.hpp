@@ -16,18 +16,18 @@ namespace tempo_admission::policy {
 // Mimir, this webhook, or the memcached of Tempo's charts.
 [[nodiscard]] bool is_of_other_product(const kube::Object& object);
 
-// Returns whether the YAML text is another product's file. The text must have a line that starts
-// with `top_level_key`, and the names of its fields must fit neither of Tempo's files. For example,
-// Loki's overrides start with "overrides:" like Tempo's, but set other limits.
+// Returns whether the YAML text only resembles one of Tempo's files: it has a line that starts with
+// `top_level_key`, but its fields are not Tempo's. For example, Loki's overrides start with
+// "overrides:" like Tempo's, but set other fields.
 [[nodiscard]] bool is_foreign_file(std::string_view text, std::string_view top_level_key);
 
 // Returns whether this data key of the ConfigMap holds a Grafana data source. The data source for
 // Tempo is often called tempo.yaml, like Tempo's own configuration.
 [[nodiscard]] bool holds_data_source(const kube::Object& object, std::string_view key);
 
-// Returns whether the rule also checks unlabelled ConfigMaps. The policy must have the option
-// `recognize.unlabelled`. The rule must select by Tempo's label, and must be for tempo.yaml or for
-// the overrides file.
+// Returns whether the rule also checks ConfigMaps that lack Tempo's label. The policy must have the
+// option `recognize.unlabelled`. The rule must select by Tempo's label, and must be for tempo.yaml
+// or for the overrides file.
 [[nodiscard]] bool takes_unlabelled(const Model& model, const TextRule& rule);
 
 // Returns whether the rule checks the request's new ConfigMap although Tempo's label is missing.

@@ -18,7 +18,7 @@ namespace tempo_admission::policy {
 
 std::vector<std::string> wanted_config_maps(const Policy& policy,
                                             const kube::AdmissionRequest& request) {
-  // The model has the rules of the policy as they apply in this namespace.
+  // Get the policy's rules as they apply in this namespace.
   const Model& model = in_namespace(policy, request.namespace_name).model();
   if (!request.is_core("ConfigMap") || !request.sub_resource.empty() ||
       is_exempt(model.exempt, request))

@@ -22,8 +22,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Each pair has a limit's path and its name in the old, flat format. The list comes from
-// RegisterFlagsAndApplyDefaults in modules/overrides/config.go of Tempo.
+// Each pair has the path of one of Tempo's tenant limits, and its name in the old, flat format. The
+// list comes from RegisterFlagsAndApplyDefaults in modules/overrides/config.go of Tempo.
 constexpr auto ingestion_defaults = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"ingestion.rate_limit_bytes", "ingestion_rate_limit_bytes"},
     {"ingestion.burst_size_bytes", "ingestion_burst_size_bytes"},
@@ -31,8 +31,7 @@ constexpr auto ingestion_defaults = std::to_array<std::pair<std::string_view, st
     {"global.max_bytes_per_trace", "max_bytes_per_trace"},
 });
 
-// Returns whether the built-in default of `version` for the limit at `path` differs from
-// `expected`.
+// Returns whether this version of Tempo has a built-in default at `path` that is not `expected`.
 bool built_in_default_differs(tempo::Version version, std::string_view path,
                               const tempo::Setting& expected) {
   const auto field = tempo::config_default("overrides.defaults." + std::string(path), version);
@@ -55,8 +54,9 @@ BuiltInDefaults::BuiltInDefaults(const ConfigMapUnderRule& config_map, const Rea
                                 .layers = {config.layer()}},
                                config_map.review.setup)) {}
 
-// Returns the limit for a tenant without an entry. If the value is unknown, `missing` says why. A
-// built-in default is known only if all versions of Tempo that may be running agree on it.
+// Returns the value that Tempo uses at `path` for a tenant without an entry. If the value is
+// unknown, `missing` says why. A built-in default is known only if all versions of Tempo that may
+// be running agree on it.
 tempo::Setting BuiltInDefaults::effective_default(std::string_view path) const {
   if (config_source_ != nullptr && config_source_->is_secret)
     return {.missing = "it is in a Secret"};
@@ -73,7 +73,7 @@ tempo::Setting BuiltInDefaults::effective_default(std::string_view path) const {
   return setting;
 }
 
-// Returns the limits to write into an entry, or none without --keep-defaults.
+// Returns the defaults to write into a tenant's entry, or none without `--keep-defaults`.
 std::vector<WrittenDefault> BuiltInDefaults::for_entry() const {
   std::vector<WrittenDefault> defaults;
   if (!config_map_.review.terms.keeps_defaults) return defaults;
@@ -81,7 +81,8 @@ std::vector<WrittenDefault> BuiltInDefaults::for_entry() const {
     const tempo::Setting setting = effective_default(path);
     // The caller itself copies the defaults that tempo.yaml sets.
     if (setting.origin == tempo::Setting::Origin::file) continue;
-    // The limits are written together or not at all, so that no entry gets a rate without its caps.
+    // Write all defaults or none. An entry with a rate but no maximum trace size, for example,
+    // would accept traces of any size.
     if (!setting.is_known()) return {};
     const auto value_as_integer = setting.number;
     // A zero need not be written, because an entry gets zero for a limit that it omits.

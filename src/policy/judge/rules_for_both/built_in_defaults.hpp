@@ -15,14 +15,16 @@
 
 namespace tempo_admission::policy {
 
-// Holds a limit as --keep-defaults writes it into an entry.
+// One of Tempo's default limits, in the form in which `--keep-defaults` writes it into a tenant's
+// entry.
 struct WrittenDefault {
   std::string_view path;       // For example "ingestion.rate_limit_bytes".
   std::string_view flat_name;  // The name in Tempo's legacy format: "ingestion_rate_limit_bytes".
   std::string text;            // The value, as a decimal number.
 };
 
-// Looks up the built-in defaults that one tempo.yaml leaves in effect. Borrows its arguments.
+// Looks up Tempo's built-in defaults for the tenant limits that a tempo.yaml does not set. Borrows
+// its arguments.
 class BuiltInDefaults {
  public:
   // `config_map` is the reviewed object, and `config` is the parsed tempo.yaml. Pass
@@ -31,13 +33,13 @@ class BuiltInDefaults {
   BuiltInDefaults(const ConfigMapUnderRule& config_map, const ReadConfig& config,
                   const tempo::Text* config_source = nullptr);
 
-  // Returns the defaults for the rate, the burst, the number of live traces and the size of a
-  // trace, except those that tempo.yaml sets. Returns nothing without --keep-defaults, or if any of
-  // the values is unknown or secret.
+  // Returns the defaults that `--keep-defaults` writes into a tenant's entry: the rate, the burst,
+  // the number of live traces and the size of a trace. Defaults that tempo.yaml sets are left out.
+  // The result is empty without that option, or if any value is unknown or secret.
   [[nodiscard]] std::vector<WrittenDefault> for_entry() const;
 
  private:
-  // Returns the value of the limit at `path` for a tenant without an entry.
+  // Returns the value that Tempo uses at `path` for a tenant without an entry.
   [[nodiscard]] tempo::Setting effective_default(std::string_view path) const;
 
   const ConfigMapUnderRule& config_map_;

@@ -43,8 +43,8 @@ namespace {
 
 constexpr std::string_view overrides_api_switch = "overrides.user_configurable_overrides.enabled";
 
-// Sorts by ascending maximum. Only the first broken limit on a field is reported, and a hint to
-// meet the lowest maximum satisfies the higher ones too.
+// Sorts the policy's limits by ascending maximum, so that the strictest one is reported. Only the
+// first broken limit on a field gets a finding, and a value that meets it meets the others too.
 std::vector<Limit> sort_by_lowest_max(std::vector<Limit> limits) {
   std::ranges::stable_sort(limits, {}, [](const Limit& limit) {
     return limit.max ? number_in(*limit.max) : std::nullopt;
@@ -70,8 +70,8 @@ std::size_t rule_index_from_number(std::size_t rule_number, const Review& review
   return rule_number - review.model.services.size();
 }
 
-// Returns the tempo.yaml that supplies the tenants' defaults on this side of the write. Returns
-// null if the file is unusable, is in a Secret of the setup, or belongs to another installation.
+// Returns the tempo.yaml that supplies the tenants' defaults before or after the write, as `side`
+// says. Returns null if the file is unusable, is in a Secret, or belongs to another installation.
 const ReadConfig* find_config_for_defaults(FilesOfWrite& files, Side side) {
   const TempoFile file = files.find(TextFormat::config, side);
   const bool is_secret = file.origin == TempoFile::Origin::setup && !file.may_be_quoted();
@@ -80,8 +80,9 @@ const ReadConfig* find_config_for_defaults(FilesOfWrite& files, Side side) {
   return files.is_same_installation(*config) ? config : nullptr;
 }
 
-// Returns the evidence for "this problem was there before the write". Evidence::old also lowers an
-// error to a warning, so a rule that tolerates no old errors uses Evidence::kept_by_edit instead.
+// Returns the flag for a finding whose problem was there before the write. `Evidence::old` lowers
+// an error to a warning. If the rule does not tolerate old errors, `Evidence::kept_by_edit` keeps
+// it an error.
 Evidence evidence_of_old_problem(const TextRule& rule) {
   const bool tolerates_old_errors = rule.ratchet;
   return tolerates_old_errors ? Evidence::old : Evidence::kept_by_edit;
@@ -91,7 +92,8 @@ bool is_about_old_problem(const Finding& finding) {
   return finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit);
 }
 
-// Checks one tempo.yaml, and collects a partial Decision for each rule that has a finding.
+// Checks the tenants' defaults in one tempo.yaml against the policy's limits, and collects the
+// findings in one Decision for each rule.
 class DefaultLimitsChecker {
  public:
   DefaultLimitsChecker(const ConfigMapUnderRule& config_map, const ReadConfig& new_config)
@@ -100,8 +102,8 @@ class DefaultLimitsChecker {
         review_(config_map_.review),
         collector_(review_.collector()),
         variables_(config_map_.readings.after.variables()),
-        // The policy chooses whether a default above a limit is an error. But a write of the
-        // overrides is never refused for defaults in a fetched ConfigMap.
+        // The policy chooses whether a default above a limit is an error. But if tempo.yaml is in
+        // another ConfigMap than the one being written, its defaults only cause warnings.
         is_violation_an_error_(collector_.is_error(code::configmap_defaults_above_limit) &&
                                !has_config_elsewhere(review_)),
         spare_budget_(config_map_.spare_effort()),
@@ -143,8 +145,8 @@ class DefaultLimitsChecker {
     }
   }
 
-  // Warns once if Tempo's API for overrides is on and can replace a limited value. The API reaches
-  // every tenant, so the limits of all tenant rules in the namespace count.
+  // Warns once if Tempo's overrides API is on, and lets users replace a value that the policy
+  // limits. The API works for every tenant, so all tenant rules in the namespace count.
   void check_overrides_api() {
     const tempo::Setting api_switch = new_limits_.settings().value(overrides_api_switch);
     if (!api_switch.is_on()) return;
@@ -203,8 +205,8 @@ class DefaultLimitsChecker {
     }
   }
 
-  // Returns the finding for a check that ran out of budget. It must not be more severe than a
-  // violation would be. So if a violation only warns, Evidence::advice makes this a warning too.
+  // Returns the finding for a check that ran out of CPU budget. If a real violation would only be a
+  // warning, `Evidence::advice` makes this finding a warning too.
   [[nodiscard]] Finding finding_for_spent_budget(Mode mode, const Effort& budget) const {
     return {.mode = mode,
             .what = yaml::too_costly(budget, Position()),
@@ -238,8 +240,8 @@ class DefaultLimitsChecker {
     if (!violation) return std::nullopt;
     // An error is reported even if no tenant gets the default today, because that can change.
     if (is_violation_an_error_) return violation;
-    // A mere warning is skipped if entries replace the default for all tenants, or if Tempo may be
-    // a version with a lower default.
+    // Skip a mere warning if the overrides file replaces the default for all tenants, or if Tempo
+    // may be a version whose built-in default meets the limit.
     const bool is_harmless = is_replaced_by_entries(side, limits, limit) ||
                              is_met_by_other_version(limit, violation->limit.field);
     return is_harmless ? std::nullopt : violation;
@@ -252,8 +254,9 @@ class DefaultLimitsChecker {
                files_.find(TextFormat::overrides, side).tenants().tenants, limit.path);
   }
 
-  // Returns whether another possible version of Tempo loads the file and has a built-in default
-  // within the limit. If the version is unknown, the caller has checked only the newest version.
+  // Returns whether Tempo may be a version whose built-in default meets the policy's limit, and
+  // which loads the file. This matters if the version is unknown, because the caller has then
+  // checked only the newest.
   [[nodiscard]] bool is_met_by_other_version(const Limit& limit, const std::string& field) const {
     if (!limit.max || new_limits_.settings().value(field).origin != tempo::Setting::Origin::builtin)
       return false;
@@ -265,8 +268,8 @@ class DefaultLimitsChecker {
     });
   }
 
-  // Returns the budget to charge. A check that cannot refuse the write gets a separate budget, so
-  // that it does not use up the main one.
+  // Returns the CPU budget for a check in this mode. A check that can only warn gets a separate
+  // budget, so that it cannot starve the checks that can refuse the write.
   Effort& budget_for(Mode mode) {
     return is_violation_an_error_ && mode == Mode::enforce ? config_map_.readings.after.effort()
                                                            : spare_budget_;
@@ -284,7 +287,7 @@ class DefaultLimitsChecker {
       // Old problems of tempo.yaml are not reported to a user who writes only the overrides.
       if (is_about_old_problem(finding)) return;
       redact_config_details(finding);
-      // A problem in a fetched ConfigMap only warns.
+      // The problem is only a warning if tempo.yaml is in another ConfigMap.
       if (has_config_elsewhere(review_)) finding.evidence.add(Evidence::advice);
     }
     Decision& rule_decision = decisions_by_rule_index_[rule_index];
@@ -323,10 +326,11 @@ bool overrides_write_needs_defaults_check(const ConfigMapUnderRule& overrides_ev
   if (has_config_elsewhere(review))
     return std::ranges::count(overrides_evaluation.decision.changes, TenantChange::What::removed,
                               &TenantChange::what) > 0;
-  // The holder is the container of the reviewed file: a Kubernetes object, Helm values or a plain
-  // file. Unless it is an object, tempo.yaml is always checked separately.
+  // The remaining case applies only to overrides in a Kubernetes object. For Helm values and plain
+  // files, tempo.yaml is always checked separately.
   if (review.holder.is != Holder::Is::object) return false;
-  // Without a config rule, no write of tempo.yaml is reviewed, so this is the only chance.
+  // If the policy has no rule for tempo.yaml, writes of that file are never reviewed. So its
+  // defaults can only be checked now.
   const auto reviews_config = [&](const TextRule& rule) {
     return rule.format == TextFormat::config && is_rule_active_in_namespace(rule, review);
   };

@@ -27,8 +27,9 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns the policy's limits on retention for this namespace. A limit for some tenants, such as
-// "archive-*", is restricted to their entries if no default retention could meet all limits.
+// Returns the policy's limits on retention for this namespace, with their conflicts resolved. If no
+// default retention could meet all limits, a limit for a pattern such as "archive-*" applies only
+// to tenants that have an entry.
 std::vector<Limit> reconciled_retention_limits(const ConfigMapUnderRule& evaluation) {
   return resolve_default_conflicts(evaluation.limits_here(evaluation.model.retention));
 }
@@ -42,11 +43,12 @@ class InheritedRetentionChecker {
       reported_.merge(other_evaluation->broken_retentions);
   }
 
-  // Checks a ConfigMap that holds both files, or whose other file is in the setup.
+  // Checks the retentions if no second ConfigMap is fetched. Tempo's other file is then in the same
+  // ConfigMap, or the caller has supplied it.
   void check_without_neighbour(const FileChange& object_change) {
-    // A creation needs no further check, because the rules had both new files available. But an
-    // update can remove a tenant's entry, so that its 90 days drop to a default of 14 days. That
-    // tenant then appears only in the stored files.
+    // Only an update needs this check, because it can remove a tenant's entry, so that a retention
+    // of 90 days drops to a default of 14 days. The rules miss that, because they look only at the
+    // tenants in the new files.
     if (!evaluation_.was_selected) return;
     Effort& budget = evaluation_.readings.after.effort();
     const TempoFile other_file =
@@ -98,7 +100,7 @@ class InheritedRetentionChecker {
 
   // Reports the violation, and returns whether more findings are wanted for the current limit.
   bool add_finding(Mode mode, RetentionFinding violation) {
-    // A rule with a ratchet tolerates a violation that was there before this write.
+    // Skip a violation that was there before this write, if the rule tolerates old errors.
     if (violation.is_old && evaluation_.has_ratchet_in(mode)) return true;
     EvidenceSet evidence{Evidence::retention_limit, Evidence::inherited};
     if (fetched_format_) evidence.add(Evidence::fetched_file);
@@ -108,7 +110,8 @@ class InheritedRetentionChecker {
         .mode = mode, .key = key_, .what = std::move(violation.diagnostic), .evidence = evidence};
     const bool is_reported = remember_if_new(finding) &&
                              evaluation_.findings.add(std::move(finding), {.path = retention_path});
-    // The number of findings must not reveal how many tenants the neighbour has.
+    // If the tenants come from a fetched ConfigMap, stop after one finding. The number of findings
+    // must not reveal how many tenants that ConfigMap has.
     const bool are_tenants_fetched = fetched_format_ == TextFormat::overrides;
     return !is_reported || !are_tenants_fetched;
   }
@@ -120,7 +123,7 @@ class InheritedRetentionChecker {
 
   ConfigMapUnderRule& evaluation_;
   std::string key_ = evaluation_.rule.keys.front();  // Findings are reported at this data key.
-  // This is the kind of file that comes from the neighbour, if any does.
+  // The kind of file that comes from a fetched ConfigMap, if any does.
   std::optional<TextFormat> fetched_format_;
   // The mode, the code and the tenant of each finding so far.
   std::set<std::tuple<Mode, std::string, std::string>> reported_;
@@ -137,7 +140,7 @@ void note_inherited_retention(FilesOfWrite& files) {
       evaluation->limits_here(evaluation->model.retention).empty())
     return;
   const FileChange change = files.in_object();
-  // Unchanged files can have only old violations, which a ratchet tolerates.
+  // Unchanged files can have only old violations. Skip them if the rule tolerates old errors.
   const bool is_all_tolerated =
       evaluation->was_selected && evaluation->has_ratchet() && change.before.is_same(change.after);
   if (is_all_tolerated || change.after.is_unreadable()) return;

@@ -45,8 +45,8 @@ bool has_positive_value(const tempo::Tenant& entry, std::string_view path) {
   return number != nullptr && *number > 0;
 }
 
-// Returns false if the entry has a variable or a misspelled key that may be the cap, or if its name
-// has a variable that may expand to a stored tenant's name.
+// Returns whether the entry has no variables and no misspelled keys. Either could set a cap that
+// seems to be omitted. A variable in the name could also expand to a stored tenant's name.
 bool is_entry_fully_known(const tempo::Tenant& entry) {
   return !entry.name_has_placeholder && entry.placeholders.empty() && entry.mistaken_paths.empty();
 }
@@ -66,9 +66,9 @@ bool is_lifted_cap_an_error(const ConfigMapUnderRule& config_map) {
   return config_map.findings.collector().is_error(code::configmap_cap_lifted);
 }
 
-// Returns whether the ConfigMap is managed by tempo-operator, whose resources cannot set a tenant's
-// trace size in a form that Tempo loads. Any user can set the operator's label, so the exemption
-// does not apply if the policy makes a lifted cap an error.
+// Returns whether to skip the check because tempo-operator manages the ConfigMap. The operator
+// cannot set a tenant's trace size in a form that Tempo loads. If the policy makes an omitted cap
+// an error, there is no exemption, because any user can set the operator's label.
 bool is_exempt_as_operator_managed(const ConfigMapUnderRule& config_map) {
   const auto manager = config_map.request.object.labels().find("app.kubernetes.io/managed-by");
   return manager == "tempo-operator" && !is_lifted_cap_an_error(config_map);
@@ -133,8 +133,9 @@ class LiftedCapsChecker {
         "comparing the tenants");
   }
 
-  // If a lifted cap is an error, running out of budget is reported, so that padding the file with
-  // other tenants cannot hide the error. Otherwise the remaining entries are skipped.
+  // Handles running out of CPU budget. If an omitted cap is an error, this is reported, so that
+  // padding the file with other tenants cannot hide the error. Otherwise the remaining entries are
+  // skipped.
   void handle_spent_budget(const Effort& effort) {
     if (is_lifted_cap_an_error(config_map_))
       config_map_.findings.note(new_file_.text->key, yaml::too_costly(effort, {}));
@@ -228,7 +229,8 @@ void warn_of_lifted_caps(FilesOfWrite& files) {
     return;
   LiftedCapsChecker checker(*config_map, stored_file, new_file);
   checker.add_caps_to_refusal_hints();
-  // The original of a preflight copy is written next, and gets the warnings then.
+  // Skip the warnings for a preflight copy (a trial ConfigMap). The real ConfigMap is written next,
+  // and gets them then.
   if (!config_map->review.is_of_copy) checker.report_lifted_caps();
 }
 

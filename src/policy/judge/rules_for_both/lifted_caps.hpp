@@ -6,9 +6,10 @@
 
 namespace tempo_admission::policy {
 
-// Warns about each tenant that loses a built-in cap through this update. A cap that tempo.yaml sets
-// is reported as configmap/defaults-lost instead. If an entry is already refused for its missing
-// rate or burst, the caps are added to the hint of that refusal.
+// Warns about each tenant whose new entry omits one of Tempo's built-in caps, and so becomes
+// unlimited. If the policy already refuses the entry for a missing rate or burst, the caps are
+// added to the hint of that refusal. Caps that tempo.yaml sets are reported elsewhere, as
+// `configmap/defaults-lost`.
 void warn_of_lifted_caps(FilesOfWrite& files);
 
 }  // namespace tempo_admission::policy

@@ -90,8 +90,8 @@ class UpdateComparison {
         before_(before),
         after_(after) {}
 
-  // Compares the stored ConfigMap with the new one. Also reads the neighbour if that can confirm or
-  // rule out a loss.
+  // Compares the stored ConfigMap with the new one. Also reads the ConfigMap with Tempo's other
+  // file (the neighbour) if that can confirm or rule out a loss.
   [[nodiscard]] std::vector<LossCause> find_causes() {
     if (before_.has_config() && !after_.has_config()) return {cause_for_removed_config()};
     if (!charge_for_loss_search(before_, after_, review_.model, budget_for_stored_files_))
@@ -121,15 +121,16 @@ class UpdateComparison {
     const bool is_old_path_comparable = old_path.is_known() || old_path.has_variable;
     if (!after_.has_config() || !is_old_path_comparable || old_path.is_same(new_path)) return false;
 
-    // A path is presumed to refer to this ConfigMap's overrides file if it ends in that file's
-    // name. For any other file name, the comparison has added a cause of the kind
-    // `unseen_overrides`.
+    // The path is presumed to mean this ConfigMap's overrides file if it ends in that file's name.
+    // Otherwise find_loss_causes() has added an `unseen_overrides` cause, which is how the two
+    // cases are told apart here.
     const auto is_about_unseen_entries = [](const LossCause& cause) {
       return cause.kind == LossCause::Kind::unseen_overrides;
     };
     const bool means_own_file = std::ranges::none_of(causes, is_about_unseen_entries);
     const bool turns_overrides_on_or_off = old_path.text.empty() || new_path.text.empty();
-    // For a change from /a/overrides.yaml to no path, or back, `causes` has the exact losses.
+    // If this ConfigMap's own overrides are only switched on or off, `causes` already has the exact
+    // losses.
     if (means_own_file && turns_overrides_on_or_off) return false;
 
     LossCause changed_path{.kind = LossCause::Kind::overrides_path,
@@ -145,17 +146,18 @@ class UpdateComparison {
     return true;
   }
 
-  // A later rollback of the neighbour is harmless only if this update has shortened no retention.
-  // The history saves that fact in an annotation of this ConfigMap.
+  // If this update shortens no retention, saves that fact in the ConfigMap's annotation. A later
+  // rollback of Tempo's other ConfigMap needs the fact in order to pass as harmless.
   void record_if_nothing_is_shortened(const std::vector<LossCause>& causes) const {
     if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
       review_.history->record_no_retention_shortened();
   }
 
-  // Returns whether the neighbour can change the result. It can decide an uncertain loss. Its
-  // entries can even rule out a certain loss, by showing that no tenant uses a shortened default of
-  // tempo.yaml. That is trusted only if the neighbour is guarded, which means that a later harmful
-  // change of those entries would be refused.
+  // Returns whether the ConfigMap with Tempo's other file can change the result, in one of two
+  // ways:
+  // - It can settle an uncertain loss of retention.
+  // - Its overrides can show that no tenant uses a shortened default. This counts only if the
+  //   webhook would refuse a later harmful edit of those overrides (`is_guarded`).
   [[nodiscard]] bool is_neighbour_worth_reading(const std::vector<LossCause>& causes) const {
     if (review_.neighbour == nullptr) return false;
     const bool may_refute = review_.neighbour->is_guarded && after_.has_config();
@@ -164,8 +166,8 @@ class UpdateComparison {
     });
   }
 
-  // Repeats the comparison with the neighbour's file on both sides, and joins the results. Returns
-  // `causes_alone` unchanged if the neighbour cannot be used.
+  // Repeats the comparison with both of Tempo's files, one of them from the fetched ConfigMap, and
+  // merges the results. Returns `causes_alone` unchanged if that ConfigMap cannot be used.
   std::vector<LossCause> refine_with_neighbour(std::vector<LossCause> causes_alone) {
     Neighbour& neighbour = *review_.neighbour;
     if (after_.has_config() && !files_.is_same_installation(object_alone_.after.overrides_path))
@@ -174,12 +176,13 @@ class UpdateComparison {
     if (!both_files) return causes_alone;
     if (!charge_for_loss_search(both_files->before, both_files->after, review_.model,
                                 neighbour.effort)) {
-      // This flag makes the response mention that the neighbour was not read.
+      // This flag makes the response mention that the fetched ConfigMap was not read.
       neighbour.should_report_unread = true;
       return causes_alone;
     }
     const ComparedStates& states = with_neighbour_.emplace(both_files->before, both_files->after);
-    // If tempo.yaml is in the neighbour, the pairing could not be verified before reading it.
+    // Check again that the two ConfigMaps belong together. That depends on tempo.yaml, which may
+    // have been read only now.
     if (!files_.is_same_installation(states.after.overrides_path)) return causes_alone;
     return merge_neighbour_causes(
         std::move(causes_alone),
@@ -187,8 +190,8 @@ class UpdateComparison {
         neighbour.is_guarded ? NeighbourTrust::guarded : NeighbourTrust::unguarded);
   }
 
-  // Returns which parts of the cause (old value, new value, tenant name) are known only from the
-  // neighbour.
+  // Returns which details of the loss (old value, new value, tenant name) are known only from the
+  // fetched ConfigMap.
   [[nodiscard]] LossCause::Hidden parts_known_only_from_neighbour(const LossCause& cause) const {
     if (!cause.is_revealed_by_neighbour()) return LossCause::Hidden();
     const TextFormat neighbours_file =
@@ -203,21 +206,24 @@ class UpdateComparison {
                       is_tenant_absent_from(object_alone_.before, cause)};
   }
 
-  // The user may have no right to read a fetched ConfigMap, so no message may show its contents.
+  // Returns which details of the loss must be kept out of messages. They come from a fetched
+  // ConfigMap, which the user may have no right to read.
   [[nodiscard]] LossCause::Hidden parts_to_hide(const LossCause& cause) const {
     const LossCause::Hidden from_neighbour = parts_known_only_from_neighbour(cause);
     if (!review_.is_of_copy) return from_neighbour;
-    // For a preflight copy, the stored object was fetched too, so its contents are also hidden.
+    // A preflight copy is compared with the real ConfigMap, which was fetched too. So the old
+    // values are hidden as well.
     return {.before = true,
             .after = from_neighbour.after,
             .tenant = is_tenant_absent_from(object_alone_.after, cause)};
   }
 
-  // A strict policy treats it as a certain loss if an unknown retention replaces a known retention.
-  // The evidence is named after the usual reason: the new retention is in an unread neighbour.
+  // Flags the cause if the old retention is known, so that a strict policy can treat a change to an
+  // unknown retention as a certain loss. The flag is named after the usual reason: the new
+  // retention is in a ConfigMap that was not read.
   void mark_if_known_retention_is_replaced(LossCause& cause) const {
     if (!review_.fetched.may_read_config_maps)
-      return;  // The new retention could then never be looked up.
+      return;  // The webhook could then never look up the new retention.
     if (cause.kind == LossCause::Kind::retention && cause.before->is_known())
       cause.evidence.add(Evidence::unread_neighbour);
   }
@@ -232,7 +238,8 @@ class UpdateComparison {
     const bool depends_on_neighbour =
         cause.is_about_retention() && !has_all_files && !is_set_in_reviewed_entry;
     if (!depends_on_neighbour) return true;
-    // The undo restores the earlier retention only if the neighbour has not shortened it since.
+    // The undo restores the old retention only if Tempo's other ConfigMap has not shortened it
+    // since.
     return review_.history->neighbour_has_shortened_nothing() &&
            files_.is_same_installation(
                (with_neighbour_ ? *with_neighbour_ : object_alone_).after.overrides_path);
@@ -267,9 +274,9 @@ class UpdateComparison {
     }
   }
 
-  // Tempo 3 moved the retention out of the section `compactor`. Without a version label, the new
-  // file may still be read by Tempo 2, whose compactor ignores the new field. This adds that
-  // possible loss, unless the update has other losses.
+  // Adds a possible loss if the update moves the retention to Tempo 3's field, but Tempo 2 may
+  // still be running because there is no version label. Tempo 2 ignores that field, and reads only
+  // the section `compactor`. Does nothing if the update has other losses.
   void add_loss_if_still_tempo_2(std::vector<LossCause>& causes) {
     const auto is_in_compactor_section = [](const RetentionAndStorage& state) {
       const Setting& global_retention = state.of_process;
@@ -302,9 +309,9 @@ class UpdateComparison {
   std::optional<RetentionAndStorage> tempo_2_state_;
 };
 
-// Returns `evaluation` if the stored file is known to be Tempo's and so can be compared, or else
-// null. That is known if the rule selected the stored ConfigMap, or if the ConfigMap lacks Tempo's
-// label but has Tempo's files.
+// Returns `evaluation` if the stored ConfigMap is known to be Tempo's, and null otherwise. It is
+// known to be Tempo's if the rule selected it, or if it was recognized by its files although it
+// lacks Tempo's label.
 ConfigMapUnderRule* comparable_or_null(ConfigMapUnderRule* evaluation) {
   return evaluation != nullptr && (evaluation->was_selected || evaluation->is_unlabelled)
              ? evaluation
@@ -321,9 +328,8 @@ FileChange comparable_files(const FilesOfWrite& files) {
   for (const TextFormat format : {TextFormat::config, TextFormat::overrides})
     if (comparable_or_null(files.find_evaluation(format)) == nullptr)
       change = change.with_unchanged_file({.format = format});
-  // An unreadable file has no settings to compare, and a newly added tempo.yaml has no earlier
-  // version. Such a file counts as unchanged, so that it does not hide the losses that the other
-  // file causes.
+  // Treat a file as unchanged if it cannot be compared, so that the losses from the other file are
+  // still found. That applies to an unreadable file, and to a newly added tempo.yaml.
   auto& [before, after] = change;
   if (before.is_same(after)) return change;
   if (after.has_config() && (!before.has_config() || after.config.is_unreadable()))
@@ -344,8 +350,8 @@ std::vector<const Diagnostic*> collect_other_errors(
   std::vector<const Diagnostic*> errors;
   for (const ConfigMapUnderRule* evaluation : evaluations)
     std::ranges::copy(evaluation->findings.refusals(), std::back_inserter(errors));
-  // If Tempo runs with this file as long as variables are not expanded, the errors from expanding
-  // them are later lowered to warnings.
+  // Ignore the errors from expanding ${VARIABLES} if Tempo can run with this file unexpanded. Those
+  // errors are later lowered to warnings.
   if (const ReadConfig* config = new_files.config.config();
       config != nullptr && config->runs_only_unexpanded)
     std::erase_if(errors, [](const Diagnostic* error) { return error->code.starts_with("env/"); });
@@ -366,9 +372,9 @@ void drop_losses_from_invalid_values(const std::vector<const Diagnostic*>& error
   });
 }
 
-// Drops the uncertain losses from removing foreign entries. A rule can forbid a namespace to have
-// entries for other teams' tenants, so removing such an entry obeys the policy. A rule is ignored
-// here if its mode is weaker than the policy's `lossMode`.
+// Drops the uncertain losses from removing the entries of other teams' tenants. A rule can forbid a
+// namespace to have such entries, so removing one obeys the policy. This applies only to rules
+// whose mode is at least as strict as the policy's `lossMode`.
 void drop_uncertain_foreign_losses(std::span<ConfigMapUnderRule* const> evaluations,
                                    std::vector<LossCause>& causes) {
   for (const ConfigMapUnderRule* evaluation : evaluations) {
@@ -402,7 +408,7 @@ ChangeContext build_change_context(const Review& review,
           .has_fetched_entries = review.is_of_copy};
 }
 
-// Returns whether the review has the overrides file, in the ConfigMap itself or in its neighbour.
+// Returns whether the overrides file was read, from the reviewed or the fetched ConfigMap.
 bool sees_all_entries(const FilePair& files, const ConfigMapUnderRule& config_map) {
   const Neighbour* neighbour = config_map.review.neighbour;
   return files.overrides.is_present() ||
@@ -438,7 +444,7 @@ void note_lost_traces(const FilesOfWrite& files) {
   for (Loss& loss : build_loss_findings(primary->model, context, std::move(causes))) {
     ConfigMapUnderRule* file_evaluation =
         loss.file == TextFormat::config ? config_evaluation : overrides_evaluation;
-    // A position in the neighbour's file would mean nothing in this object.
+    // The loss is located in the fetched ConfigMap, so its position would mean nothing here.
     if (file_evaluation == nullptr) loss.finding.what.position = Position();
     ConfigMapUnderRule& reporting = file_evaluation != nullptr ? *file_evaluation : *primary;
     loss.finding.key = after.file(reporting.rule.format).key;

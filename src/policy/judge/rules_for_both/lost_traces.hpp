@@ -6,9 +6,9 @@
 
 namespace tempo_admission::policy {
 
-// Compares the stored ConfigMap with the new one, after the policy's rules have checked it.
-// Each loss becomes a finding in the evaluation of the file that causes it.
-// Files that are too large to compare count as a possible loss.
+// Compares the stored ConfigMap with the new one, and reports each loss of traces under the rule
+// for the file that causes it. Call this after the policy's rules have checked the ConfigMap. Files
+// that are too large to compare count as a possible loss.
 void note_lost_traces(const FilesOfWrite& files);
 
 }  // namespace tempo_admission::policy

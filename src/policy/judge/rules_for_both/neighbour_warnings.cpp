@@ -35,9 +35,9 @@ bool policy_reviews_workloads(const Model& policy_model) {
                              [](const RolloutRule& rule) { return rule.group == workload_group; });
 }
 
-// The warning "the metrics-generator has no processors" is also given when Tempo's workloads are
-// reviewed. At a first install that review is more reliable, because both ConfigMaps exist by then.
-// This returns whether to drop the warning here, so that the user does not get it twice.
+// Returns whether to drop the warning here, because the review of Tempo's workloads will give it
+// too. This applies to "the metrics-generator has no processors" at a first install. The workloads'
+// review is more reliable then, because both ConfigMaps exist by that time.
 bool is_reported_by_workload_review(const Review& review, const Diagnostic& warning) {
   if (warning.detail != Detail::lacks_processors) return false;
   const bool is_creation = !review.request.old_object.present();
@@ -66,14 +66,14 @@ std::string scan_command_hint(const Review& review) {
   return "for details, run: " + scan_command(review.request.namespace_name).text();
 }
 
-// Returns whether the warning says that an entry in the reviewed overrides file lacks settings from
-// the defaults in the neighbour's tempo.yaml.
+// Returns whether the warning says that a tenant's entry does not inherit the defaults, and those
+// defaults are in a fetched tempo.yaml.
 bool is_about_lost_defaults(const Review& review, const Diagnostic& warning) {
   return warning.code == code::configmap_defaults_lost.code && has_config_elsewhere(review);
 }
 
-// Replaces every part of the warning that could quote the neighbour with generic wording. A tenant
-// in the neighbour is identified only by its line number.
+// Replaces the warning's text with generic wording, so that it cannot quote the fetched ConfigMap.
+// A tenant in that ConfigMap is identified only by its line number.
 void redact_neighbour_details(const Review& review, Diagnostic& warning) {
   const std::string quoted_name = in_quotes(review.neighbour->name);
   warning.message = meaning_of(warning);
@@ -86,7 +86,7 @@ void redact_neighbour_details(const Review& review, Diagnostic& warning) {
   warning.edits.clear();
   warning.offending_value.clear();
   // The position, the tenant and the path refer to the overrides file. They need hiding only if
-  // that file is the neighbour's.
+  // that file was fetched.
   const bool neighbour_holds_overrides = !has_config_elsewhere(review);
   if (!neighbour_holds_overrides) return;
   if (warning.position.known())
@@ -108,22 +108,22 @@ Diagnostics mark_old_warnings(Diagnostics warnings, const Diagnostics& stored_wa
   return warnings;
 }
 
-// Reports the first few warnings. The rest and the suppressed ones are not counted, because their
-// number would reveal how many tenants the neighbour has.
+// Reports the first few warnings. The user is not told how many were omitted or suppressed, because
+// that would reveal how many tenants the fetched ConfigMap has.
 void report_neighbour_warnings(Diagnostics warnings, const TempoFile& new_file,
                                ConfigMapUnderRule& config_map) {
   constexpr std::size_t max_neighbour_warnings = 20;
   std::size_t reported_count = 0;
   std::set<std::tuple<std::string, Detail, bool>> reported_kinds;
   for (Diagnostic& warning : warnings) {
-    // If the overrides are in the neighbour, their tenants and fields are redacted. Warnings of one
-    // kind would then differ only in their line numbers, so only the first is reported.
+    // If the overrides were fetched, their tenants and fields are redacted. Warnings of one kind
+    // would then differ only in their line numbers, so only the first is reported.
     const bool is_repeat =
         !reported_kinds.emplace(warning.code, warning.detail, warning.is_old).second;
     if (is_repeat && !has_config_elsewhere(config_map.review)) continue;
     if (reported_count++ == max_neighbour_warnings) return;
     redact_neighbour_details(config_map.review, warning);
-    // Advice never refuses a write, whatever the rule's mode is.
+    // `Evidence::advice` keeps the finding a warning, whatever the rule's mode is.
     config_map.findings.note(new_file.text->key, std::move(warning),
                              {Evidence::advice, Evidence::fetched_file});
   }
@@ -131,15 +131,15 @@ void report_neighbour_warnings(Diagnostics warnings, const TempoFile& new_file,
 
 }  // namespace
 
-// Checks the written file together with the neighbour's file, if the write changes the file.
+// If the write changes the file, checks it together with Tempo's other file in the fetched
+// ConfigMap.
 void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files) {
   ConfigMapUnderRule* evaluation = files.find_evaluation(other_format(neighbour.rule.format));
   if (evaluation == nullptr || !evaluation->is_selected) return;
   ConfigMapUnderRule& config_map = *evaluation;
-  // A deployment tool can create a preflight copy of a ConfigMap, to learn whether the real write
-  // would be refused. These warnings never refuse a write, so they normally wait for the real one.
-  // But no real write follows a refused copy, so its response does list the entries that lack the
-  // defaults.
+  // A preflight copy is a trial ConfigMap that shows whether the real write would be refused. If
+  // the copy passes, the warnings are left for the real write. If the copy is refused, no real
+  // write follows, so the warnings about entries that lack the defaults are given now.
   const bool is_copy = config_map.review.is_of_copy;
   if (is_copy && config_map.findings.refusals().empty()) return;
   const auto [before, after] = files.in_object();
@@ -155,7 +155,7 @@ void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files
   if (!warnings.empty() && stored_file.is_present())
     warnings = mark_old_warnings(std::move(warnings),
                                  check_file_pair(before.with_file(fetched), config_map));
-  // The checks stop halfway if they use up their budget of work, and their result is then dropped.
+  // If the checks ran out of CPU budget, their result is incomplete and is dropped.
   if (neighbour.effort.is_spent()) return;
   report_neighbour_warnings(std::move(warnings), new_file, config_map);
 }

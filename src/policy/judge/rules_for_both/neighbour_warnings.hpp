@@ -10,9 +10,9 @@
 
 namespace tempo_admission::policy {
 
-// Checks the written file together with the neighbour's file. A mistake only gets a warning,
-// because the user may be about to update the neighbour too. The warnings never quote the
-// neighbour, because the user may have no right to read it.
+// Checks the written file together with Tempo's other file, which is in the fetched ConfigMap
+// `neighbour`. A mistake only gets a warning, because the user may be about to update that
+// ConfigMap too. The warnings never quote it, because the user may have no right to read it.
 void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files);
 
 // If the decision refuses the write, changes the hints that recommend `scan` to recommend `check`.

@@ -40,20 +40,20 @@ namespace {
 void drop_entries_unless_complete(tempo::Retentions& retentions, const Setup& setup) {
   if (retentions.has_all_entries()) return;
   retentions.blocks.clear();
-  // If the setup shows that Tempo's overrides file is empty, the empty list is complete.
+  // If the caller knows that Tempo's overrides file is empty, the empty list is complete.
   if (!setup.files_without_tenants.empty()) retentions.unknown_tenants = tempo::Setting();
 }
 
-// Returns the retentions that the rule's file gives together with its counterpart, or nullopt if
-// the budget does not suffice.
+// Returns the retentions that result from `checked_file` together with Tempo's other file, or
+// nullopt if the CPU budget does not suffice.
 std::optional<tempo::Retentions> compute_retentions(const TempoFile& checked_file, Side side,
                                                     const ConfigMapUnderRule& config_map) {
   const TempoFile counterpart = config_map.files.counterpart(config_map, side);
   tempo::ConfigSources sources{.version = checked_file.version->version,
                                .missing_config_reason = "tempo.yaml is not in this object"};
   for (const TempoFile* file : {&checked_file, &counterpart}) {
-    // A tempo.yaml that Tempo refuses was never checked against the limits, so it must not make a
-    // violation count as old.
+    // Leave out a tempo.yaml that Tempo would reject. It was never checked against the policy's
+    // limits, so its violations must not be tolerated as old in the write that repairs it.
     const bool is_config_in_object =
         file->format == TextFormat::config && file->origin == TempoFile::Origin::object;
     if (!is_config_in_object || !file->is_refused()) file->add_to(sources);
@@ -68,8 +68,9 @@ std::optional<tempo::Retentions> compute_retentions(const TempoFile& checked_fil
   return retentions;
 }
 
-// Reports where one file breaks one limit. The findings have the mode (audit, warn or enforce) of
-// the limit, not of the rule. A finding is old if the stored ConfigMap has the same violation.
+// Reports where one file breaks one of the policy's limits on retention. The findings have the
+// limit's mode (`audit`, `warn` or `enforce`) rather than the rule's. A finding is old if the
+// stored ConfigMap has the same violation.
 class RetentionLimitReporter {
  public:
   RetentionLimitReporter(ConfigMapUnderRule& config_map, const Limit& limit, const std::string& key,
@@ -108,9 +109,9 @@ class RetentionLimitReporter {
     });
   }
 
-  // Returns whether the finding only speculates about an unknown other file, as in "tenant 'a'
-  // inherits an unknown retention", although the webhook has fetched that file's ConfigMap. A later
-  // check of both files then gives the real answer.
+  // Returns whether to drop a warning such as "tenant 'a' inherits an unknown retention". It is
+  // needless if the webhook has fetched the ConfigMap with Tempo's other file, because a later
+  // check of both files gives the real answer.
   [[nodiscard]] bool is_needless_advice(const RetentionFinding& violation) const {
     const Neighbour* neighbour = config_map_.review.neighbour;
     return violation.is_advice && neighbour != nullptr && neighbour->stored.object().present();
@@ -124,15 +125,15 @@ class RetentionLimitReporter {
            improvements_->is_throttled_by_first_entry(violation.tenant, limit_.mode);
   }
 
-  // The evidence of a finding decides whether it refuses the write. Advice only warns, and so does
-  // an old violation if the rule tolerates old errors (its ratchet).
+  // Adds the finding with the flags (`Evidence`) that decide whether it refuses the write. A merely
+  // possible violation only warns. So does an old violation, if the rule tolerates old errors.
   void add_finding(RetentionFinding violation) {
     violation.diagnostic.tenant_name = violation.tenant;
     EvidenceSet evidence{Evidence::retention_limit};
     evidence.add(
         evidence_if(violation.is_old && config_map_.has_ratchet_in(limit_.mode), Evidence::old));
     evidence.add(evidence_if(violation.is_advice, Evidence::advice));
-    // Which tenants a too short default affects depends on the overrides file too.
+    // If the default retention is too short, the overrides file decides which tenants that affects.
     const bool is_short_default = config_map_.rule.format == TextFormat::config &&
                                   violation.diagnostic.code == code::tenants_below_minimum.code;
     const auto source =
@@ -163,8 +164,9 @@ class RetentionLimitReporter {
 void check_file_retention(ConfigMapUnderRule& config_map, const ConfigMapText& text,
                           const ConfigMapText* stored_text) {
   const TempoFile file = config_map.files.under(config_map, Side::written, &text);
-  // Overrides that Tempo refuses, as for a typo, are still checked. Otherwise their violations
-  // would count as old in the write that fixes the typo.
+  // Skip a file that Tempo would reject, except for overrides that are still readable, as with a
+  // typo. If those were skipped, their violations would be tolerated as old in the write that fixes
+  // the typo.
   if (file.is_refused() && (file.format == TextFormat::config || file.is_unreadable())) return;
   std::optional<tempo::Retentions> stored_retentions;
   if (stored_text != nullptr)
@@ -172,8 +174,8 @@ void check_file_retention(ConfigMapUnderRule& config_map, const ConfigMapText& t
         config_map.files.under(config_map, Side::stored, stored_text), Side::stored, config_map);
   const auto retentions = compute_retentions(file, Side::written, config_map);
   auto limits_of_namespace = config_map.limits_here(config_map.model.retention);
-  // All tenants without an entry share one default retention, so every limit for them applies to
-  // that default. Where those limits contradict each other, the default is exempted from some.
+  // Tenants without an entry share one default retention, which cannot meet contradictory limits
+  // such as "at least 365d for archive-*" and "at most 30d". Exempt the default from some of them.
   const std::vector<Limit> limits = resolve_default_conflicts(std::move(limits_of_namespace));
   std::optional<Improvements> improvements;
   if (stored_text != nullptr && file.format == TextFormat::overrides)
@@ -184,9 +186,9 @@ void check_file_retention(ConfigMapUnderRule& config_map, const ConfigMapText& t
                     stored_text != nullptr && stored_text->is_same(text));
 }
 
-// Returns false for a rule that the program added for a file which the policy does not select, and
-// so does not limit. Such rules come after the policy's own rules (`model.texts`) in
-// `review.rules`.
+// Returns whether the user's policy defines the rule. The program appends a synthetic rule to
+// `review.rules` for a file that the policy does not select, and the policy's limits do not apply
+// to such a file.
 bool is_rule_from_policy(const ConfigMapUnderRule& config_map) {
   const auto rule_index =
       static_cast<std::size_t>(&config_map.rule - config_map.review.rules.data());
@@ -213,7 +215,8 @@ void note_retention(ConfigMapUnderRule& config_map) {
   if (!has_limits || !may_set_retention || !is_rule_from_policy(config_map)) return;
   for (const std::string& key : rule.keys)
     for (const ConfigMapText& text : config_map.new_texts(key)) {
-      // A file can be stored plain, gzipped or both. This picks the form that `text` replaces.
+      // A file can be stored plain, gzipped or both. This picks the stored one that `text`
+      // replaces.
       const ConfigMapText* stored_text = read_as(text.key, config_map.stored_texts(key));
       check_file_retention(config_map, text, stored_text);
     }

@@ -17,9 +17,10 @@ void note_retention(ConfigMapUnderRule& config_map);
 
 enum class RetentionSource : bool { written_file, both_files };
 
-// Returns evidence that the violation only returns because the write undoes the last change. The
-// result is empty if the violation depends on both files and the neighbour may have shortened a
-// retention since then, because a tenant may now rely on the undone change.
+// Returns `Evidence::undo`, which lets the write pass, if a violation comes back only because the
+// write reverts the last change. That flag is withheld if the retention depends on both files and
+// Tempo's other ConfigMap may have shortened a retention since. A tenant may then rely on the
+// change that is being reverted.
 [[nodiscard]] EvidenceSet evidence_of_undo(const ConfigMapUnderRule& config_map,
                                            const Diagnostic& violation, RetentionSource source);
 

@@ -48,8 +48,8 @@ bool has_entry_for(std::string_view tenant, const tempo::Retentions& retentions)
   return retentions.find_tenant_block(tenant) != nullptr;
 }
 
-// A Setting is a value with its origin. Its `field` is the path in tempo.yaml, and is empty for a
-// value from the overrides file.
+// Returns whether tempo.yaml sets the retention. `field` is the path in tempo.yaml, and is empty
+// for a value from the overrides file.
 bool comes_from_config(const Setting& retention) {
   return !retention.field.empty();
 }
@@ -86,7 +86,8 @@ std::string describe_retention_source(const Setting& retention) {
 // Returns whether the retention is set explicitly, but its value is unknown, as with a ${VARIABLE}.
 bool is_retention_from_variable(const Setting& retention) {
   const bool is_explicitly_set = retention.position.known() || !retention.flag.empty();
-  // `layer` is set only for a tempo.yaml that is checked separately, and reports its own variables.
+  // `layer` is set only for a value from a tempo.yaml that is checked separately. That check
+  // reports the variable.
   const bool is_reported_separately = retention.layer != nullptr;
   return !retention.is_known() && is_explicitly_set && !is_reported_separately;
 }
@@ -94,9 +95,10 @@ bool is_retention_from_variable(const Setting& retention) {
 // Says whether a message may quote the retention.
 enum class RetentionVisibility : bool { visible, hidden };
 
-// Returns how the retention breaks the limit, or nullopt. `subject` starts the message, as in
-// "tenant 'a' keeps". An unknown retention is a violation only if it comes from a variable. Other
-// unknown retentions are in a file that is checked on its own, or whose absence is reported anyway.
+// Returns how the retention breaks the policy's limit, or nullopt. `subject` starts the message, as
+// in "tenant 'a' keeps". A retention from a ${VARIABLE} is a violation, because it cannot be
+// checked. Other unknown retentions pass here: their file is checked on its own, or is reported as
+// missing.
 std::optional<Diagnostic> retention_violation(
     const Limit& limit, const Setting& retention, const std::string& subject,
     RetentionVisibility visibility = RetentionVisibility::visible) {
@@ -151,7 +153,7 @@ bool has_min_above_max_of(const Limit& limit, const Limit& other) {
 void narrow_conflicting_patterns(const std::vector<Limit>& other_limits,
                                  std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
-    // A limit never yields to a limit in a weaker mode.
+    // Only a limit whose mode is at least as strict can narrow this one.
     const auto must_yield_to = [&](const Limit& other) {
       return other.mode >= limit.mode &&
              (has_min_above_max_of(limit, other) || has_min_above_max_of(other, limit));
@@ -165,8 +167,9 @@ bool has_narrowed_patterns(const Limit& limit) {
   return limit.is_for_listed_tenants;
 }
 
-// Returns whether the default retention must meet the limit. A limit that lists only exact names,
-// such as [audit], does not constrain the default, because those tenants can be given entries.
+// Returns whether the default retention must meet the policy's limit. A limit for exact names only,
+// such as `tenants: [audit]`, does not constrain the default, because those tenants can be given
+// entries.
 bool limit_applies_to_default(const Limit& limit) {
   return !matches_any(limit.except, all_without_entry) && !has_narrowed_patterns(limit) &&
          (is_general_limit(limit) || std::ranges::any_of(limit.tenants, has_glob_wildcard));
@@ -188,8 +191,8 @@ bool was_violated_before(const Limit& limit, std::string_view tenant, const Sett
                          const tempo::Retentions* stored) {
   if (stored == nullptr || !stored->retention_of(tenant).is_same(retention)) return false;
   if (!has_narrowed_patterns(limit)) return true;
-  // A limit that is narrowed to tenants with an entry applied before the write only if the tenant
-  // had an entry, or if the limit lists its exact name.
+  // This limit applies only to tenants that have an entry, or that it lists by exact name. The
+  // violation is old only if the tenant was one of those before the write.
   return has_entry_for(tenant, *stored) || is_one_of(tenant, limit.tenants);
 }
 
@@ -239,8 +242,8 @@ class RetentionCheck {
   // Checks the retention that tempo.yaml gives to the tenants without an entry.
   void check_config() const {
     if (!comes_from_config(default_retention_)) return;  // The entry "*" sets their retention.
-    // Tenants' entries can satisfy a limit for "archive-*" or "audit", so such a limit is left to
-    // check_overrides().
+    // Leave a limit for specific tenants, such as "archive-*", to check_overrides(), because their
+    // entries can satisfy it.
     const bool may_have_entries = !retentions_.has_all_entries() || !retentions_.blocks.empty();
     if (!is_general_limit(limit_) && may_have_entries) return;
     if (!limit_applies_to_default(limit_))
@@ -249,9 +252,9 @@ class RetentionCheck {
     if (!retentions_.has_all_entries()) warn_of_global_retention();
   }
 
-  // Checks the entries, and then the tenants without an entry: by name for a limit such as [audit],
-  // or all together for a limit such as ["archive-*"]. For a general limit, check_config() checks
-  // the tenants without an entry.
+  // Checks each entry of the overrides file, and then the tenants without an entry. Those are
+  // checked by name for a limit with `tenants: [audit]`, and all together for `tenants:
+  // ["archive-*"]`. If the limit is for all tenants, check_config() checks them instead.
   void check_overrides() const {
     for (const TenantBlock& entry : retentions_.blocks) {
       const bool is_wildcard = entry.tenant == all_without_entry;
@@ -287,8 +290,9 @@ class RetentionCheck {
     }
   }
 
-  // A violation is reported even if an unknown overrides file might replace the default retention
-  // with its entry "*", because no other review would catch the violation.
+  // Checks the default retention in tempo.yaml. An unknown overrides file might replace that
+  // default with its entry "*". The violation is reported anyway, because no other review would
+  // catch it.
   void check_default_in_config() const {
     auto violation = retention_violation(limit_, default_retention_, format_default_subject());
     if (!violation) return;
@@ -310,9 +314,10 @@ class RetentionCheck {
     return "tenants without overrides keep";
   }
 
-  // Warns if the global retention breaks the limit, while overrides.defaults sets another default.
-  // A tenant whose entry sets no retention skips overrides.defaults, and gets the global retention
-  // after all. The entries are unknown here, so such a tenant may exist.
+  // Warns if the compactor's global retention breaks the limit, although overrides.defaults sets
+  // another retention. The global retention still applies to a tenant whose entry sets none,
+  // because an entry does not inherit overrides.defaults. The entries are unknown here, so such a
+  // tenant may exist.
   void warn_of_global_retention() const {
     if (supplies_default(global_retention()) || is_compactor_disabled()) return;
     auto violation = retention_violation(limit_, global_retention(),
@@ -330,8 +335,9 @@ class RetentionCheck {
   // nullopt if no warning is needed, because the check of tempo.yaml is enough.
   [[nodiscard]] std::optional<Diagnostic> unknown_retention_warning(
       const Setting& retention, const std::string& subject) const {
-    // tempo.yaml is already checked against the general limits. If it meets those, it also meets an
-    // exception that only allows more, such as "the tenant 'audit' may keep 365d".
+    // No warning is needed for a limit on all tenants, because tempo.yaml is checked against those
+    // separately. A retention that meets them also meets an exception that only raises the maximum,
+    // such as "the tenant 'audit' may keep 365d".
     const bool only_allows_more = limit_.is_exception && !limit_.min;
     if (is_general_limit(limit_) || only_allows_more) return std::nullopt;
     Diagnostic warning =
@@ -351,7 +357,8 @@ class RetentionCheck {
     const bool is_overruled =
         entry.retention && !is_same_setting_object(retention, *entry.retention);
     const bool is_inherited = !entry.retention || is_overruled;
-    // If the default breaks a general limit, that is reported once, where the default is set.
+    // If the default breaks a limit on all tenants, that is reported once, where the default is
+    // set.
     if (is_inherited && supplies_default(retention) && is_general_limit(limit_)) return true;
     const std::string subject = format_tenant_subject(entry.tenant, retentions_);
     auto violation = retention_violation(limit_, retention, subject);
@@ -380,10 +387,10 @@ class RetentionCheck {
   RetentionReporter report_;
 };
 
-// Checks the inherited retentions when both files are available. RetentionCheck misses a tenant
-// whose entry was removed, and never sees a file that the webhook has fetched from another
-// ConfigMap. The caller drops the findings that both checks report. No message quotes a fetched
-// file, because the requesting user may have no right to read it.
+// Checks the retentions that tenants inherit, when both files are available. It covers two cases
+// that RetentionCheck misses: a tenant whose entry was removed, and a file that the webhook has
+// fetched from another ConfigMap. The caller drops the findings that both checks report. No message
+// quotes a fetched file, because the requesting user may have no right to read it.
 class InheritanceCheck {
  public:
   InheritanceCheck(const Limit& limit, const RetentionChange& change,
@@ -415,9 +422,9 @@ class InheritanceCheck {
     return tenants;
   }
 
-  // Checks the retention that a tenant inherits once its entry is removed. Only the minimum
-  // applies, which protects its stored traces. A maximum would force users to keep the entries of
-  // former tenants.
+  // Checks the retention that a tenant inherits once its entry is removed. Only the policy's
+  // minimum is checked, to protect the tenant's stored traces. Checking the maximum would force
+  // users to keep the entries of former tenants.
   void check_removed_entries() const {
     for (const TenantBlock& entry : before_->blocks) {
       if (entry.tenant == all_without_entry || has_entry_for(entry.tenant, after_) ||
@@ -430,9 +437,9 @@ class InheritanceCheck {
     }
   }
 
-  // Returns whether RetentionCheck already reports this retention. If a write sets the default in
-  // tempo.yaml to 90d against a general limit of 30d, that is reported once, and must not be
-  // repeated for each tenant that inherits the default.
+  // Returns whether RetentionCheck already reports this retention. For example, a write sets the
+  // default in tempo.yaml to 90d, and the policy allows 30d for all tenants. That is reported once,
+  // and not again for each tenant that inherits the default.
   [[nodiscard]] bool is_reported_for_config(const Setting& retention) const {
     const auto default_in_config = [](const tempo::Retentions& retentions) -> const Setting& {
       return retentions.retention_for_block(&retentions.defaults);
@@ -504,9 +511,9 @@ class InheritanceCheck {
 
 }  // namespace
 
-// Narrows limits with tenant patterns, so that some default retention can meet all limits that
-// still apply to it. Such a limit yields first to the limits for all tenants, and then to the other
-// limits with patterns.
+// Resolves conflicts over the default retention, by restricting limits for patterns such as
+// "archive-*" to tenants that have an entry. The first pass handles conflicts with the limits for
+// all tenants, and the second pass conflicts between two patterns.
 std::vector<Limit> resolve_default_conflicts(std::vector<Limit> limits) {
   std::vector<Limit> for_all_tenants;
   for (const Limit& limit : limits)

@@ -30,10 +30,10 @@ struct RetentionFinding {
 // Takes one finding; returns false if no more are wanted.
 using RetentionReporter = std::function<bool(RetentionFinding)>;
 
-// All tenants without an entry share one default retention. A limit for "archive-*" applies to that
-// default too, because such a tenant may have no entry. But no default can be both "at least 365d"
-// for "archive-*" and "at most 30d" for the other tenants. This returns the limits with such
-// conflicts resolved: the limit for "archive-*" then applies only to tenants that have an entry.
+// Returns the limits, narrowed so that one default retention can meet them. All tenants without an
+// entry share that default, and it cannot be both "at least 365d" for "archive-*" and "at most 30d"
+// for the rest. In such a conflict, the limit for "archive-*" applies only to tenants that have an
+// entry.
 [[nodiscard]] std::vector<Limit> resolve_default_conflicts(std::vector<Limit> limits);
 
 // Checks either tempo.yaml or the overrides file, as `file` says. The other file may be unknown.

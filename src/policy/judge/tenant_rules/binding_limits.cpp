@@ -34,7 +34,7 @@ bool is_in_retention_section(const Limit& limit) {
   return limit.path == retention_path;
 }
 
-// Returns the limited field of a tenant's entry. For a retention, it is
+// Returns the field of a tenant's entry that the policy's limit constrains. For a retention, it is
 // "compaction.block_retention".
 std::string_view field_in_entry(const Limit& limit) {
   return is_in_retention_section(limit) ? retention_field : limit.path;
@@ -80,8 +80,8 @@ class LimitSearchBudget {
   }
 
  private:
-  // Collecting a limit costs as much as comparing one tenant. The base cost is that of building one
-  // finding.
+  // Collecting a limit is estimated to cost as much as comparing one tenant. `base_cost` is the
+  // fixed overhead of a search, estimated as the cost of building one finding.
   static constexpr std::uint64_t cost_per_collected_limit = for_tenant;
   static constexpr std::uint64_t base_cost = for_finding;
 
@@ -144,8 +144,9 @@ Limit BindingLimits::drop_waived_demands(Limit limit, std::string_view tenant,
   return limit;
 }
 
-// Returns the tenant's limits on the field at `path`, or no limits if the budget runs out. The
-// result has each limit twice: as it is `written` in the policy, and in its `refusing` form.
+// Returns the policy's limits on the tenant's field at `path`, or none if the budget runs out.
+// `written` has them as the policy states them, and `refusing` has only the constraints that can
+// refuse a write.
 FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path) {
   if (!limits_of_file_) limits_of_file_ = collect_limits_of_file();
   LimitSearchBudget budget(budget_);

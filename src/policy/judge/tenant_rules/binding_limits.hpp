@@ -26,18 +26,17 @@ class BindingLimits {
   BindingLimits(const ConfigMapUnderRule& config_map, Mode mode, Effort& budget)
       : config_map_(config_map), mode_(mode), budget_(budget) {}
 
-  // Returns the tenant's binding limits that concern the field at `path`. The result has each limit
-  // in two forms:
-  // - `written` is the limit as the policy states it.
-  // - `refusing` has only the parts that can refuse a write. A suppressed `max` is left out.
-  // The result is valid until the next call. It is empty if the budget of work runs out.
+  // Returns the policy's limits on the tenant's field at `path`, in two lists:
+  // - `written` has the limits as the policy states them.
+  // - `refusing` has only the constraints that can refuse a write. A suppressed `max` is left out.
+  // The result is valid until the next call. It is empty if the CPU budget runs out.
   [[nodiscard]] FieldLimits of(const tempo::Tenant& tenant, std::string_view path);
 
  private:
-  // Returns the binding limits for all tenants and fields.
+  // Returns the limits on this file, for all tenants and fields, whose mode is at least `mode_`.
   [[nodiscard]] std::vector<Limit> collect_limits_of_file() const;
-  // Removes a part of the limit, such as `min` or `max`, if the policy suppresses that part's
-  // finding or lowers it to a warning.
+  // Returns the limit without the constraints, such as `min` or `max`, whose findings the policy
+  // suppresses or lowers to warnings.
   [[nodiscard]] Limit drop_waived_demands(Limit limit, std::string_view tenant,
                                           std::string_view path) const;
 

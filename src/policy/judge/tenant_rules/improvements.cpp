@@ -90,8 +90,9 @@ bool is_unlimited_after_edit(const EditedField& field) {
          number_or_zero(field.after) <= 0;
 }
 
-// Returns whether the change lowers a quota, blocks the tenant, or lifts a throttle that may be
-// lifted. The field's new value must be within its limits.
+// Returns whether the change lowers a quota or blocks the tenant. With `may_lift_throttle`, raising
+// the rate or burst counts too. The caller has checked that the new value meets the policy's
+// limits.
 bool is_harmless_change_within_limits(const EditedField& field, bool may_lift_throttle) {
   if (field.after == nullptr) return false;
   const long double new_number = number_or_zero(field.after);

@@ -24,8 +24,9 @@
 
 namespace tempo_admission::policy {
 
-// Compares the overrides file before and after a write on demand, and borrows its arguments. It has
-// a separate work budget, and finds no improvements once that budget is spent.
+// Decides whether a write of the overrides file only improves a tenant. It compares entries on
+// demand, and borrows its arguments. It has its own CPU budget, and finds no improvements once that
+// is spent.
 class Improvements {
  public:
   Improvements(const ConfigMapUnderRule& config_map, const tempo::OverridesJudgement& before,
@@ -35,22 +36,24 @@ class Improvements {
         after_(after),
         budget_(config_map.spare_effort()) {}
 
-  // Returns whether each changed value of the tenant lowers a quota, moves toward a limit that it
-  // breaks, or lifts a throttle. Limits in a weaker mode than `mode` do not count.
+  // Returns whether every changed value of the tenant is an improvement: it lowers a quota such as
+  // the rate, moves toward a limit of the policy that it breaks, or raises a throttled rate within
+  // the limits. Limits in a weaker mode than `mode` do not count.
   [[nodiscard]] bool only_improves(std::string_view tenant, Mode mode);
 
-  // Returns whether the write adds an entry that lowers the tenant's inherited rate or blocks the
-  // tenant, and keeps its inherited retention. The entry "*" does not count, because it would pin
-  // that retention for all present and future tenants.
+  // Returns whether the write throttles a tenant by giving it its first entry. The entry must lower
+  // the inherited rate or block the tenant, and must repeat the inherited retention. The entry "*"
+  // does not count, because it would pin that retention for all present and future tenants.
   [[nodiscard]] bool is_throttled_by_first_entry(std::string_view tenant, Mode mode);
 
-  // Adds the hint to lower the default rate in tempo.yaml instead, if the violation is a value
-  // above a maximum in a new entry "*" that lowers the rate.
+  // Extends the hint for a user who throttles all tenants by adding the entry "*", if a value in
+  // that entry is above a maximum. The hint says to lower the default rate in tempo.yaml instead.
   void advise_on_wildcard_throttle(Diagnostic& violation, Mode mode);
 
-  // Classifies a violation of a limit or of a naming rule in an edited tenant. Returns
-  // `Evidence::improved` if the violation may remain, `Evidence::kept_by_edit` if it is old but
-  // must be fixed now, and an empty set if it is new.
+  // Classifies an edited tenant's violation of a limit or of a naming rule. The result is:
+  // - `Evidence::improved` if the edit only improves the tenant, so that the violation may remain;
+  // - `Evidence::kept_by_edit` if the violation is old, but must be fixed now;
+  // - empty if the violation is new.
   [[nodiscard]] EvidenceSet evidence_for(const Diagnostic& violation, Mode mode);
 
  private:
@@ -70,15 +73,15 @@ class Improvements {
     tempo::Setting retention;
   };
 
-  // Returns the tenant's entry before and after the write. Both are null if the ratchet does not
-  // apply.
+  // Returns the tenant's entry before and after the write. Both are null if old errors are not
+  // tolerated in this write.
   TenantPair find_entry_pair(std::string_view tenant, Mode mode);
   // Returns the tenant's entry if it is new, and lowers the inherited rate or blocks the tenant.
   // Otherwise returns null.
   const tempo::Tenant* find_new_throttling_entry(std::string_view tenant, Mode mode);
   bool may_lift_throttle(const tempo::Tenant& entry, BindingLimits& limits);
   // Returns the cached comparison of the tenant's old and new entry. Returns null if either entry
-  // is missing, or if the ratchet does not apply.
+  // is missing, or if old errors are not tolerated in this write.
   const Edit* find_or_compare_edit(std::string_view tenant, Mode mode);
   Edit compare_entries(const TenantPair& entries, Mode mode);
   [[nodiscard]] InheritedSettings read_inherited_settings() const;

@@ -48,8 +48,8 @@ bool spare_operator_entry(ConfigMapUnderRule& config_map, Mode mode, const tempo
   const bool lacks_generator_cap =
       violation.code == code::tenants_unlimited.code && path.starts_with("metrics_generator.");
   if (lacks_generator_cap && makes_no_metrics(tenant)) return true;
-  // Any user can put the operator's label on a real ConfigMap, so the label must not exempt such an
-  // object from a limit that matters.
+  // Do not exempt a real ConfigMap from here on, because any user can put the operator's label on
+  // it.
   if (config_map.review.holder.is == Holder::Is::object) return false;
   Diagnostic warning = violation;
   warning.tenant_name = tenant.name;

@@ -9,9 +9,9 @@
 
 namespace tempo_admission::policy {
 
-// Returns whether `violation` must not be an error, because it is about a field that tempo-operator
-// cannot set. If the missing field matters, this adds a warning instead. `mode` is the mode of the
-// violated limit.
+// Returns whether to exempt the tenant from `violation`, because the policy requires a field that
+// tempo-operator cannot set. An exempted violation is reported as a warning instead, unless the
+// field would have no effect. `mode` is the mode of the violated limit.
 [[nodiscard]] bool spare_operator_entry(ConfigMapUnderRule& config_map, Mode mode,
                                         const tempo::Tenant& tenant, const Diagnostic& violation);
 

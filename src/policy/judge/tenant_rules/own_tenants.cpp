@@ -61,8 +61,9 @@ void warn_of_unknown_owner(ConfigMapUnderRule& config_map) {
       {Evidence::advice});
 }
 
-// An entry is foreign only if the rule really refuses it: the rule selects the ConfigMap before and
-// after the write, and the policy neither suppresses the finding nor lowers it to a warning.
+// Returns whether the entry is for another team's tenant, and the rule would really refuse it. So
+// the rule must select the ConfigMap before and after the write, and the finding must be an
+// unsuppressed error.
 bool is_foreign_entry(const ConfigMapUnderRule& config_map, std::string_view tenant) {
   const TextRule& rule = config_map.rule;
   if (rule.names.allow_by_namespace.empty() || !config_map.was_selected || !config_map.is_selected)

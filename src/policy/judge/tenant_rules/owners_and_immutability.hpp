@@ -8,9 +8,9 @@
 
 namespace tempo_admission::policy {
 
-// Checks both updates against `config_map.rule`, and adds the findings to `config_map.findings`.
-// A user who adds an ownerReference must be allowed to delete the ConfigMap. A user who sets
-// `immutable: true` must be allowed to change the tenants.
+// Checks an update that adds an ownerReference or sets `immutable: true`, and adds the findings to
+// `config_map.findings`. For the first, the rule must allow the user to delete the ConfigMap. For
+// the second, it must allow the user to change the tenants.
 void check_owners_and_immutability(ConfigMapUnderRule& config_map);
 
 }  // namespace tempo_admission::policy

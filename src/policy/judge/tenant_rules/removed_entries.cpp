@@ -34,8 +34,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns the defaults of tempo.yaml as an entry. Tempo's built-in defaults fill in the limited
-// fields that the file does not set.
+// Returns the tenants' defaults of tempo.yaml, wrapped as a tenant's entry. If the file omits a
+// field that one of `limits` constrains, Tempo's built-in default is filled in.
 tempo::Tenant defaults_as_entry(const ReadConfig& config, const std::vector<Limit>& limits) {
   constexpr std::string_view section = "overrides.defaults.";
   tempo::Tenant entry;
@@ -45,11 +45,11 @@ tempo::Tenant defaults_as_entry(const ReadConfig& config, const std::vector<Limi
     if (field.path.starts_with(section))
       entry.fields.push_back({.path = field.path.substr(section.size()), .value = field.value});
   for (const Limit& limit : limits) {
-    // `forbidden` means that nobody may set the field, and a built-in default would look as if it
-    // were set.
+    // Do not fill in a field that the policy forbids, because it would look as if the user had set
+    // it.
     if (limit.forbidden) continue;
-    // The built-in 0 of a metrics-generator cap would look like an explicit value too. Such a cap
-    // needs no value while there are no processors.
+    // Do not fill in a cap of the metrics-generator, whose built-in 0 would look like an explicit
+    // "unlimited". Such a cap needs no value while there are no processors.
     if (is_cap_of_generator(limit.path)) continue;
     if (entry.field(limit.path) != nullptr) continue;
     if (auto field =
@@ -67,8 +67,9 @@ struct InheritedEntry {
   bool is_fetched = false;
 };
 
-// Returns the neighbour's tempo.yaml. Returns null if it is unusable or belongs to another
-// installation, or if its default burst of 0 blocks all tenants without an entry.
+// Returns the tempo.yaml of the fetched ConfigMap. Returns null if the file is unusable or belongs
+// to another installation. Also returns null if its default burst is 0, because a tenant without an
+// entry can then send nothing, and the other defaults do not matter.
 const ReadConfig* find_neighbour_config(const ConfigMapUnderRule& config_map) {
   const TempoFile file = config_map.files.in_neighbour(TextFormat::config);
   if (!file.is_usable() || !config_map.files.is_same_installation(*file.config())) return nullptr;
@@ -96,8 +97,9 @@ std::optional<InheritedEntry> find_inherited_entry(const ConfigMapUnderRule& con
 
 // Drops the constraints on which fields an entry sets, because the tenant no longer has an entry.
 std::vector<Limit> keep_only_value_limits(std::vector<Limit> limits) {
-  // For all tenants, `required` means "every entry must set this field". For listed tenants it
-  // means "these tenants need this setting", which still holds without an entry.
+  // Drop `required` from a limit for all tenants, where it means "every entry must set this field".
+  // Keep it for listed tenants, where it means "these tenants need this setting", even without an
+  // entry.
   for (Limit& limit : limits) {
     const bool is_for_all_tenants = limit.tenants.empty();
     if (is_for_all_tenants) limit.required = false;
@@ -122,13 +124,13 @@ void attribute_to_removal(Diagnostic& violation, const std::string& tenant, cons
   violation.tenant_name = tenant;
 }
 
-// A budget of work, counted in steps, keeps a huge file from stalling the webhook. These are the
-// fixed costs of a removed tenant and of a warning, from the measurements in comparison_cost.hpp.
+// The fixed costs that a removed tenant and a warning are charged to the CPU budget, which keeps a
+// huge file from stalling the webhook. They come from the measurements in comparison_cost.hpp.
 constexpr std::uint64_t base_steps_per_removal = steps_of(for_tenant);
 constexpr std::uint64_t steps_per_removal_warning = steps_of(for_finding);
 
-// Checks what each removed tenant inherits against the limits in one mode (enforce, warn or audit).
-// The check stops when the budget runs out.
+// Checks the values that each removed tenant inherits against the policy's limits that have this
+// mode. The check stops when the budget runs out.
 void warn_of_removals_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& diff,
                               Effort& budget) {
   const std::vector<Limit> limits = keep_only_value_limits(config_map.tenant_limits_in(mode));

@@ -8,10 +8,10 @@
 
 namespace tempo_admission::policy {
 
-// Adds a warning to `config_map.findings` for each limit that a removed tenant's inherited values
-// break. `diff` has the entries before and after the write. The write is not refused, because the
-// tenant may no longer exist. If tempo.yaml is in the neighbour, its defaults are checked only
-// against maximums, and are not quoted.
+// Warns if a tenant whose entry is removed would inherit values that break the policy's limits.
+// `diff` has the entries before and after the write. The write is not refused, because the tenant
+// may no longer exist. If tempo.yaml was fetched from another ConfigMap, its defaults are checked
+// only against maximums, and are not quoted.
 void warn_of_removed_entries(ConfigMapUnderRule& config_map, const FileDiff& diff);
 
 }  // namespace tempo_admission::policy

@@ -33,8 +33,8 @@
 
 namespace tempo_admission::policy {
 
-// Returns the form that Tempo reads if it is configured with `form_key`, or null if there is no
-// form. If only one form exists, Tempo is assumed to read that form.
+// Picks the plain or the gzipped file from `forms`, whichever has the key `form_key`. If only one
+// exists, Tempo is assumed to read that one. Returns null if neither exists.
 const ConfigMapText* read_as(const std::string& form_key, std::span<const ConfigMapText> forms) {
   for (const auto& form : forms)
     if (form.key == form_key) return &form;
@@ -54,7 +54,7 @@ std::uint64_t steps_to_compare(const tempo::OverridesJudgement& file, const Chan
       base_cost_per_tenant + (restrictions * restriction_cost_per_tenant);
   const std::uint64_t cost_per_field =
       base_cost_per_field + (restrictions * restriction_cost_per_field);
-  // A maximum change selects its tenants by globs, which are matched with each tenant's name.
+  // A `maxChange` rule selects its tenants by globs, which are matched with each tenant's name.
   std::uint64_t cost_per_name_byte = 0;
   for (const auto& max_change : rules.maximum) {
     const auto [match_cost_per_name, match_cost_per_byte] = cost_of(max_change.tenants);
@@ -73,15 +73,16 @@ std::uint64_t steps_to_compare(const tempo::OverridesJudgement& file, const Chan
 
 namespace {
 
-// The parsed plain or gzipped form of an overrides file. It is "readable" if the parser could
-// determine its tenants. A form is unreadable if it has broken YAML, or is too large to parse.
+// A parsed overrides file, plain or gzipped. It is "readable" if the parser could determine its
+// tenants, and unreadable if it has broken YAML or is too large to parse.
 using ParsedForm = tempo::OverridesJudgement;
 
-// A ${VARIABLE} in a file can hide tenants. In a list of names, this string represents them.
+// In a list of tenant names, this stands for the unknown tenants that a ${VARIABLE} may define.
 constexpr std::string_view hidden_tenants = "${...}";
 
-// A TenantPair is a tenant's entry before and after the request, with null where there is none.
-// This appends to `moved` each added tenant of `pairs` that has a stored entry in `elsewhere`.
+// Finds the tenants that are new in `pairs` but have a stored entry in `elsewhere`, and appends
+// them to `moved`. A TenantPair is a tenant's entry before and after the request, with null where
+// there is none.
 void append_moved_tenants(const std::vector<TenantPair>& pairs, const TenantsByName& elsewhere,
                           std::vector<TenantPair>& moved) {
   for (const auto& [before, after] : pairs) {
@@ -91,7 +92,8 @@ void append_moved_tenants(const std::vector<TenantPair>& pairs, const TenantsByN
   }
 }
 
-// Compares the stored and the new forms of the file under one key.
+// Compares the stored and the new overrides file under one key. Each may exist in two "forms":
+// plain and gzipped.
 class TenantFileComparison {
  public:
   TenantFileComparison(const ConfigMapUnderRule& config_map, const std::string& key)
@@ -129,7 +131,7 @@ class TenantFileComparison {
     return steps_to_compare(form, config_map_.rule.changes);
   }
 
-  // Returns whether any new or stored form may hold tenants.
+  // Returns whether the stored or the new file, plain or gzipped, may hold tenants.
   [[nodiscard]] bool any_form_may_hold_tenants() const {
     for (const auto& text : new_forms_)
       if (may_hold_tenants(config_map_.read_new(text))) return true;
@@ -142,18 +144,19 @@ class TenantFileComparison {
     for (const auto& stored_text : stored_forms_) add_removal(stored_text);
   }
 
-  // Records the removal of a stored form with all its tenants. If some of their names cannot be
-  // read, `are_lost_known` becomes false to show that the list `lost` is incomplete.
+  // Records that a stored file (plain or gzipped) is removed with all its tenants. If some of their
+  // names cannot be read, `are_lost_known` becomes false to show that the list `lost` is
+  // incomplete.
   void add_removal(const ConfigMapText& stored_text) {
     const auto& stored = config_map_.read_stored(stored_text);
     FileDiff& file =
         diff_.files.emplace_back(FileDiff{.key = stored_text.key, .removes_all = true});
-    // A changer is a user whom the rule allows to change tenants.
+    // If tenants may be affected, the user must be one of the rule's `allowedChangers`.
     file.needs_changer = any_form_may_hold_tenants();
     const bool is_too_large =
         !stored.is_complete || !budget_for_stored().spend(comparison_steps(stored), comparing);
     if (is_too_large) {
-      file.unread = FileDiff::Unread::removed;  // The form is removed without being examined.
+      file.unread = FileDiff::Unread::removed;  // The file is removed without being examined.
       diff_.are_lost_known = false;
       return;
     }
@@ -165,7 +168,7 @@ class TenantFileComparison {
       diff_.lost.emplace_back(hidden_tenants);
       diff_.are_lost_known = false;
     }
-    // The changes of single entries are listed here only if no new form is there to compare with.
+    // If a new file exists, the comparison with it lists the changes of single entries instead.
     if (!new_forms_.empty()) return;
     file.pairs = pair_tenants(stored.tenants, {});
     record_changes_once(&stored, nullptr, file);
@@ -176,8 +179,9 @@ class TenantFileComparison {
     for (const auto& tenant : stored.tenants) diff_.lost.push_back(tenant.name);
   }
 
-  // Tempo may be set to read either form, so this compares what it reads before and after in both
-  // cases. Thus a switch from plain to gzip hides no change.
+  // Compares the file that Tempo reads before and after the write. Tempo may be configured with the
+  // plain or the gzipped key, so both cases are compared. Thus a switch from plain to gzip hides no
+  // change.
   void compare_forms() {
     std::set<std::pair<const ConfigMapText*, const ConfigMapText*>> compared_pairs;
     const std::vector<std::string> keys_of_both_forms = with_twins({key_});
@@ -189,13 +193,15 @@ class TenantFileComparison {
     }
   }
 
-  // Returns whether `text` is unreadable, and equals the stored text under its own key.
+  // Returns whether `text` is a broken file that was already stored, and that this write leaves
+  // unchanged.
   [[nodiscard]] bool is_unreadable_leftover(const ConfigMapText& text,
                                             const ParsedForm& parsed) const {
     return !is_readable(parsed) && read_as(text.key, stored_forms_)->is_same(text);
   }
 
-  // Adds a FileDiff for a form that the request writes, and returns it to be filled in.
+  // Adds a FileDiff for a plain or gzipped file that the request writes, and returns it to be
+  // filled in.
   FileDiff& add_written_form(const ConfigMapText& text) {
     FileDiff& file = diff_.files.emplace_back(FileDiff{.key = text.key});
     file.needs_changer = !whole_removal_follows() && any_form_may_hold_tenants();
@@ -223,7 +229,7 @@ class TenantFileComparison {
     }
   }
 
-  // Fills `file` with the differences between two forms. `stored` is null for a new file.
+  // Fills `file` with the differences between two parsed files. `stored` is null for a new file.
   void compare_parsed_forms(const ParsedForm* stored, const ParsedForm& updated, FileDiff& file) {
     const bool are_both_readable = is_readable(updated) && (!stored || is_readable(*stored));
     file.lacks_changes = !are_both_readable || budget_for_new().is_spent();
@@ -239,14 +245,14 @@ class TenantFileComparison {
     if (budget_for_new().is_spent()) diff_.too_costly = file.key;
   }
 
-  // Records that a stored form is too large to compare, so that any of its tenants may be gone.
+  // Records that the stored file is too large to compare, so that any of its tenants may be gone.
   void record_too_large(const ParsedForm& stored, const ParsedForm& updated, FileDiff& file) {
     mark_all_lost(stored);
     const bool is_emptied = is_readable(updated) && updated.tenants.empty();
     if (!is_emptied)
       file.unread = FileDiff::Unread::replaced;  // The user is told that checks were skipped.
     else if (!whole_removal_follows())
-      file.unread = FileDiff::Unread::removed;  // A protection against removal refuses this.
+      file.unread = FileDiff::Unread::removed;  // A rule that forbids removals refuses this.
   }
 
   // Charges the budgets for the comparison, and returns whether they suffice.
@@ -258,9 +264,10 @@ class TenantFileComparison {
                                      comparing);
   }
 
-  // A form is compared twice if the other side has two forms. The costs are divided as follows:
-  // - A new form's first comparison is free here. The caller of diff_tenants() has paid for it.
-  // - A stored form's first comparison is charged to the budget for the stored files.
+  // Splits the cost of a comparison between the two budgets. A file is compared twice if the other
+  // side of the write exists both plain and gzipped.
+  // - A new file's first comparison is free here. The caller of diff_tenants() has paid for it.
+  // - A stored file's first comparison is charged to the budget for the stored files.
   // - Any second comparison is charged to the budget for the new files.
   bool charge_both_budgets(const ParsedForm& stored, const ParsedForm& updated) {
     const bool repeats_stored = !compared_forms_.insert(&stored).second;
@@ -283,8 +290,8 @@ class TenantFileComparison {
   }
 
   void list_removed_tenants(const ParsedForm& stored, const ParsedForm& updated, FileDiff& file) {
-    // Tenants that a ${VARIABLE} hides have no names to look for. They are certainly gone only if
-    // no tenant remains.
+    // Tenants that a ${VARIABLE} defines cannot be looked up by name. They are certainly gone only
+    // if the new file has no tenants at all.
     if (stored.hides_tenants && !updated.hides_tenants && updated.tenants.empty())
       file.removed.emplace_back(hidden_tenants);
     file.removes_all = true;
@@ -295,9 +302,9 @@ class TenantFileComparison {
     diff_.lost.insert(diff_.lost.end(), file.removed.begin(), file.removed.end());
   }
 
-  // A tenant that is new in this form may already be stored in the other form, which Tempo may have
-  // been reading. This records it as moved, so that the rule's restrictions on changed fields
-  // apply.
+  // Records the tenants that move between the plain and the gzipped file, so that the rule's
+  // restrictions on changed fields apply to them. A tenant that is new in one of the two may
+  // already be stored in the other, which Tempo may have been reading.
   void add_moved_from_other_form(const ParsedForm* stored, FileDiff& file) {
     const bool keeps_both_forms = stored_forms_.size() >= 2 && new_forms_.size() >= 2;
     if (!keeps_both_forms || !protects_fields(config_map_.rule)) return;
@@ -311,7 +318,8 @@ class TenantFileComparison {
       append_moved_tenants(file.pairs, by_name(other_form.tenants), file.moved);
   }
 
-  // A tenant that is removed from one form is not lost if it remains in the other form.
+  // A tenant that is removed from the plain file is not lost if it remains in the gzipped file, and
+  // vice versa.
   void unmark_tenants_kept_in_other_form() {
     if (new_forms_.size() < 2 || diff_.lost.empty()) return;
     for (const auto& text : new_forms_) {
@@ -321,7 +329,8 @@ class TenantFileComparison {
     }
   }
 
-  // Lists the changes for the audit log, unless another rule has listed them for the same forms.
+  // Lists the changes for the audit log, unless another rule has listed them for the same two
+  // files.
   void record_changes_once(const ParsedForm* stored, const ParsedForm* updated, FileDiff& file) {
     if (config_map_.readings.recorded.emplace(stored, updated).second)
       file.changes = changes_between(file.pairs, config_map_.readings.after.owner_of(updated));
@@ -341,7 +350,7 @@ class TenantFileComparison {
 FileDiff find_added_entries(const FileDiff& file, const TenantsByName& removed_elsewhere) {
   FileDiff additions{.key = file.key};
   append_moved_tenants(file.pairs, removed_elsewhere, additions.moved);
-  // An entry that comes from the file's other form (`file.moved`) is not a first entry either.
+  // An entry that moved between the plain and the gzipped file is not a first entry either.
   std::set<const tempo::Tenant*> moved;
   for (const TenantPair& pair : file.moved) moved.insert(pair.after);
   for (const TenantPair& pair : additions.moved) moved.insert(pair.after);

@@ -20,12 +20,13 @@ namespace tempo_admission::policy {
 
 // Describes the changes of one file. It points into the review's parsed files.
 struct TenantDiff {
-  // Each changed form, plain or gzipped, gets a FileDiff with its stored and its new entries.
+  // The file can be stored plain, gzipped or both. Each variant that changes gets a FileDiff with
+  // its stored and its new entries.
   std::vector<FileDiff> files;
   bool has_new_content = false;  // Merely packing or unpacking a file gives no new content.
-  // The key of the form that was too costly to compare, such as "overrides.yaml.gz", or empty.
+  // The data key that was too costly to compare, such as "overrides.yaml.gz", or empty.
   std::string too_costly;
-  // These tenants were stored, and the rule no longer finds them in either form.
+  // The stored tenants that the rule finds in neither the plain nor the gzipped new file.
   std::vector<std::string> lost;
   // True if `lost` is complete. It is false if some stored tenants could not be read.
   bool are_lost_known = true;
@@ -36,15 +37,15 @@ struct TenantDiff {
 // Compares the stored and the new file under the key, and charges the budget for that.
 [[nodiscard]] TenantDiff diff_tenants(const ConfigMapUnderRule& config_map, const std::string& key);
 
-// Returns each added entry together with the stored entry that applied to its tenant until now. A
-// rule can then restrict the change between the two. The stored entry is either the tenant's own
-// entry in another file, or the wildcard entry "*".
-// `diffs` covers all of the rule's files. The result has one FileDiff per changed form.
+// Returns each added entry together with the stored entry that applied to its tenant until now, so
+// that a rule can restrict the change between the two. The stored entry is either the tenant's own
+// entry in another file, or the wildcard entry "*". `diffs` covers all of the rule's files. The
+// result has one FileDiff for each changed data key.
 [[nodiscard]] std::vector<FileDiff> added_tenants(const std::vector<TenantDiff>& diffs);
 
-// Returns the form that Tempo reads if it is configured with `form_key`, such as "overrides.yaml"
-// or "overrides.yaml.gz". `forms` has the existing forms of that file. If only one form exists,
-// that form is returned for either key. The result is null if `forms` is empty.
+// Returns the plain or gzipped file that Tempo reads if it is configured with `form_key`, such as
+// "overrides.yaml" or "overrides.yaml.gz". `forms` has the variants that exist. If there is only
+// one, it is returned for either key. If there is none, the result is null.
 [[nodiscard]] const ConfigMapText* read_as(const std::string& form_key,
                                            std::span<const ConfigMapText> forms);
 
