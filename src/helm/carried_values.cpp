@@ -33,8 +33,8 @@ constexpr const char* not_editable_reason =
     "it is inside a base64, quoted or folded string, an alias repeats it, or its style does not "
     "fit the new place";
 
-// These limits bound the work: each edit step parses the whole document again, and each release in
-// the document has its own steps.
+// These maximums bound the work of an edit. Each step of the edit parses the whole YAML document
+// again, and each release in the document has its own steps.
 constexpr std::size_t max_steps = 64;
 constexpr std::size_t max_unrelated_nodes = 10'000;
 
@@ -92,8 +92,8 @@ bool have_equal_content(const Value& left, const Value& right) {
          std::ranges::equal(left.members, right.members, same_member);
 }
 
-// Returns whether all of `document_value` reaches `merged`, that is, no later values layer
-// overrides any part of it.
+// Returns whether all of `document_value` is still present in `merged`, the release's final values.
+// That is false if a later values file overrides any of it.
 bool survives_merge(const Value& document_value, const Value* merged) {
   if (merged == nullptr) return false;
   if (document_value.kind != NodeKind::mapping) return document_value.source == merged->source;
@@ -109,7 +109,8 @@ std::size_t count_nodes_in(const Value& value) {
   return count;
 }
 
-// Applies `MovedKey` rows to the values in one YAML document.
+// Edits one YAML document to move values from their old keys to their new ones, as the rows of
+// `moved_keys` describe.
 class KeyMover {
  public:
   // `merged` holds the values that the chart receives from all layers together.
@@ -162,7 +163,7 @@ class KeyMover {
     record_failure(in_quotes(joined(to, ".")) + " has another value already");
   }
 
-  // If the destination already has an equal value, only the source is removed.
+  // Moves the value at `from` to `to`. If `to` already has an equal value, `from` is just removed.
   void move_subtree(const KeyPath& from, const KeyPath& to) {
     if (!can_move(from)) return;
     const Value* destination = value_at_keys(merged_, to);
@@ -185,8 +186,9 @@ class KeyMover {
     for (const std::string& key : keys) move_or_merge(append_key(from, key), append_key(to, key));
   }
 
-  // Limits in the legacy flat format are not moved: the chart adds `defaults`, and Tempo refuses
-  // both together.
+  // Moves the settings for the `overrides` block of tempo.yaml. Fails if they include tenant limits
+  // in the legacy flat format: the chart adds `overrides.defaults`, and Tempo refuses to load both
+  // formats together.
   void move_settings(const KeyPath& from, const KeyPath& to) {
     if (std::ranges::none_of(value_at_keys(document_values_, from)->members, has_limit_prefix))
       return move_or_merge(from, to);
@@ -211,8 +213,8 @@ class KeyMover {
     const std::string value =
         arguments == nullptr ? "" : find_flag_value(*arguments, row.flag_or_advice);
     if (value.empty()) return;
-    // The flag overrides the old retention key, so that key must not be moved, even if moving the
-    // flag fails.
+    // In Tempo, the flag took precedence over the old retention key. So the key's value was never
+    // in effect and must not be moved, even if moving the flag's value fails.
     erase_from_values(parse_key_path(old_retention_key));
     if (!can_move(list)) return;
     const Value* destination = value_at_keys(merged_, to);
@@ -239,9 +241,9 @@ class KeyMover {
     return true;
   }
 
-  // Comments out a key that has no replacement, with advice for the user. Does nothing if an
-  // earlier move failed, because the block still holds that setting, or if the user has disabled
-  // the block.
+  // Comments out a key that the chart has removed without replacement, and adds advice for the
+  // user. The key is left alone if an earlier move failed, because it may still hold the setting
+  // that could not be moved. It is also left alone if it has `enabled: false`.
   void comment_out_removed_key(const MovedKey& row) {
     const Value* enabled = find_path(merged_, path_below(row.from, "enabled"));
     if (!failure_reason_.empty() || (enabled != nullptr && !is_true(enabled))) return;
@@ -256,8 +258,8 @@ class KeyMover {
   std::size_t steps_ = 0;
 };
 
-// Returns all rows in the same group as the key at `path`. The result is empty if no row for that
-// key applies to this chart version.
+// Returns the rows of `moved_keys` that must be applied together to move the key at `path`. The
+// result is empty if this chart version has not moved that key.
 std::vector<MovedKey> find_move_rows(std::string_view path, const ChartValues& values) {
   const std::string label = values.release->label();
   const auto matching_row = std::ranges::find_if(moved_keys, [&](const MovedKey& row) {
@@ -272,8 +274,9 @@ std::vector<MovedKey> find_move_rows(std::string_view path, const ChartValues& v
   return rows;
 }
 
-// Returns the path from the document root to the chart's values, such as spec.values. `member` is
-// the key at `path` within those values. Returns nullopt if it is not written at that path.
+// Returns the path from the document root to the chart's values, such as spec.values in a
+// HelmRelease. It locates `member` in the document and strips `path`, the member's path within the
+// values. Returns nullopt if the member is written elsewhere, as under a YAML anchor.
 std::optional<KeyPath> find_values_root(const yaml::Node& root, const Member& member,
                                         const KeyPath& path) {
   auto full_path = yaml::path_to_key(root, member.written);

@@ -54,8 +54,9 @@ const Member* find_enabling_key(const ChartField& field, const Value& users) {
   return nullptr;
 }
 
-// Returns true if `path` is under `overrides.defaults` and the chart writes a limit in the legacy
-// flat format, as old charts do. Tempo refuses both together.
+// Returns whether setting the field at `path` would mix the two formats of overrides, which Tempo
+// refuses to load. That happens if `path` is under `overrides.defaults` and an old chart writes a
+// tenant limit in the legacy flat format.
 bool conflicts_with_legacy_limit(std::string_view path, const ChartValues& values,
                                  std::span<const ChartField> fields) {
   const auto flat =

@@ -27,15 +27,15 @@ inline constexpr std::string_view structured_config_key = "tempo.structuredConfi
 inline constexpr std::string_view ballast_key = "tempo.memBallastSizeMbs";
 inline constexpr int default_ballast_mebibytes = 1024;
 
-// Returns the values key that controls the tempo.yaml field at `path`. The key is relative to the
-// chart's values, and has no position. It is under `tempo.structuredConfig` if the user has set the
-// field there, or if none of `fields` copies a value into it.
+// Returns the key in the chart's values that the user must set to change the tempo.yaml field at
+// `path`. The result has no position. The key is under `tempo.structuredConfig` if the user has
+// already set the field there, or if the chart has no dedicated key for the field.
 [[nodiscard]] ValuesKey find_values_key(std::string_view path, const ChartValues& values,
                                         std::span<const ChartField> fields);
 
-// Builds tempo.yaml from the `fields` whose conditions hold. Only values that the user wrote have a
-// source position; a block that the user enabled gets the position of the enabling key. `passage`
-// records what Helm changes.
+// Builds tempo.yaml from the `fields` whose conditions hold. A value has a source position only if
+// the user wrote it. A block that the user switched on gets the position of its `enabled` key.
+// `passage` applies Helm's conversions to the values, and records a diagnostic for each change.
 [[nodiscard]] yaml::Value chart_config(const ChartValues& values,
                                        std::span<const ChartField> fields, Passage& passage);
 

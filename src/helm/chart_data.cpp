@@ -38,7 +38,8 @@ Value read_records(const std::string& file) {
   return data;
 }
 
-// Returns the version ranges of a records file, which are all members after `releases`.
+// Returns the entries of a charts/*.yaml file whose keys are ranges of chart versions. These are
+// all entries after `releases`.
 std::span<const Member> version_ranges_in(const Value& data) {
   return {std::ranges::find(data.members, "releases", &Member::key) + 1, data.members.end()};
 }
@@ -47,7 +48,7 @@ bool is_at_least(std::string_view label, const ChartRelease& release) {
   return is_in_range(label, joined(std::array{release.name, release.version}, " >="));
 }
 
-// The contents of a chart's three record files in charts/.
+// The built-in data about one chart, from its three files in charts/.
 struct RecordedChart {
   explicit RecordedChart(std::string_view chart)
       : name(chart),
@@ -71,7 +72,8 @@ struct RecordedChart {
     return {releases.begin(), std::ranges::partition_point(releases, is_reached)};
   }
 
-  // Inserts a release from the .reported.yaml file, unless the same version is already recorded.
+  // Inserts a chart version from the .reported.yaml file, unless `releases` already has that
+  // version.
   void add_reported_release(ChartRelease release) {
     const std::string label = release.label();
     const auto earlier = releases_through(label);
@@ -232,8 +234,9 @@ bool is_past_complete_records(std::string_view label) {
   return is_at_least(label, {.name = chart.name, .version = last, .tempo = {}});
 }
 
-// Both charts moved to a new major version for Tempo 3, so the Tempo version is also settled if the
-// next known release has another major version.
+// An unlisted chart version is assumed to install the same Tempo as the listed version before it.
+// That is also considered certain if the next listed version starts a new major version, because
+// both charts did so when they moved to Tempo 3.
 std::string tempo_of(std::string_view label) {
   const auto earlier = releases_up_to(label);
   if (earlier.empty()) return std::string(tempo_before_records);

@@ -14,9 +14,10 @@
 //   blocks            keys that must be a mapping or Helm fails, grouped by their condition
 //   mappings, lists   keys that must have that shape, or be empty or false
 //
-// charts/*.reported.yaml has the same form, and covers releases whose files were not read. Each is
-// treated like the last recorded release before it. A range there means that users have described
-// the tempo.yaml of those releases, and adds to it. Up to `complete_to`, no release is missing.
+// charts/*.reported.yaml has the same form. It lists chart versions that are known only from users'
+// reports, not from the chart's files. Each is treated like the last version before it in
+// charts/*.yaml. A range there adds what users have described of the tempo.yaml of those versions.
+// Every chart version up to `complete_to` is listed in one of the two files.
 #pragma once
 
 #include <cstdint>
@@ -39,16 +40,18 @@ using Conditions = std::vector<std::string_view>;
 
 struct ChartField {
   std::string_view path;
-  // May contain placeholders: "==PATH" is the value at PATH as toYaml writes it, and "=PATH" is
-  // that value printed directly.
+  // The field's value, which may contain placeholders for the user's values. "==PATH" stands for
+  // the value at PATH as toYaml writes it. "=PATH" stands for that value printed without toYaml.
   const yaml::Value* value = nullptr;
   Conditions conditions;
 };
 
 struct ChartContainer {
   std::string_view name;
-  std::vector<std::string_view> arguments;  // values paths of flags, in command-line order
-  std::vector<std::string_view> tags;       // values paths of the image tag; the first set one wins
+  // The paths of the values that hold the container's flags, in command-line order.
+  std::vector<std::string_view> arguments;
+  // The paths of the values that may hold the image tag. The first that is set wins.
+  std::vector<std::string_view> tags;
   Conditions conditions;
 
   // Returns whether the chart's `defaults` block applies to this container's pod.
@@ -63,21 +66,24 @@ struct ChartShape {
   std::string_view path;
   bool is_list = false;
   bool may_be_empty = false;
-  // Space-separated `enabled` keys that are off by default, and must be on for the shape to matter.
+  // The `enabled` keys, separated by spaces, that the user must turn on before the chart reads
+  // `path`.
   std::string_view required_switches = {};
 };
 
-// How much is known about a chart version. Each level includes the previous ones.
+// How much is known about a chart version: nothing, the Tempo version that it installs, also its
+// tempo.yaml, or also the keys that it reads.
 enum class Known : std::uint8_t { nothing, tempo, config, all };
 
-// All views and pointers are valid for the life of the program.
+// The built-in data about one version of a chart. All views and pointers are valid for the life of
+// the program.
 struct ChartRelease {
   std::string_view name;     // "tempo-distributed"
   std::string_view version;  // "2.26.2"
   std::string_view tempo;    // "2.10.7"
   Known known = Known::all;
   std::map<std::string_view, std::vector<std::string_view>> keys = {};
-  std::vector<ChartField> fields = {};  // a field comes before the mappings that contain it
+  std::vector<ChartField> fields = {};  // nested fields come before their parent mappings
   std::vector<ChartContainer> containers = {};
   yaml::Value defaults = {};
   std::vector<ChartShape> shapes = {};
@@ -87,7 +93,7 @@ struct ChartRelease {
   [[nodiscard]] bool ignores(std::string_view parent, std::string_view key) const;
   // Returns whether the chart reads the key at `path`: neither it nor an ancestor is ignored.
   [[nodiscard]] bool reads(std::string_view path) const;
-  // Returns the port that the chart's probes and Services expect, or nullopt if it is not recorded.
+  // Returns the port that the chart's probes and Services expect, or nullopt if it is not known.
   [[nodiscard]] std::optional<std::int64_t> default_http_port() const;
   [[nodiscard]] std::string_view tempo_minor() const { return tempo.substr(0, tempo.rfind('.')); }
 };
@@ -96,7 +102,8 @@ struct ChartRelease {
 // valid.
 [[nodiscard]] bool is_in_range(std::string_view label, std::string_view range);
 
-// The Tempo version of a chart that is older than the records. tempo::parse_version() accepts it.
+// Stands for the Tempo version of a chart that is older than the built-in chart data.
+// tempo::parse_version() accepts this string.
 inline constexpr std::string_view tempo_before_records = "older than 2.4";
 
 using SharedRelease = std::shared_ptr<const ChartRelease>;
@@ -105,8 +112,9 @@ using SharedRelease = std::shared_ptr<const ChartRelease>;
 // one. The label must belong to one of Tempo's charts.
 [[nodiscard]] SharedRelease nearest_release(std::string_view label);
 
-// Returns tempo-operator's records for "TempoStack", "TempoMonolithic" or "tenant". Their fields
-// are in the order in which they apply.
+// Returns the built-in data about how tempo-operator renders a "TempoStack", a "TempoMonolithic" or
+// one "tenant". The data has the same form as that of a chart. Its `fields` are in the order in
+// which they must be applied.
 [[nodiscard]] SharedRelease operator_release(std::string_view section);
 
 [[nodiscard]] Known known_of(std::string_view label);
@@ -114,13 +122,13 @@ using SharedRelease = std::shared_ptr<const ChartRelease>;
   return known_of(label) == Known::all;
 }
 
-// Returns whether the label is at or after `complete_to`, so that unknown chart versions may follow
-// it.
+// Returns whether chart versions after `label` may be missing from the built-in chart data. The
+// data lists every version only up to the one in its `complete_to` key.
 [[nodiscard]] bool is_past_complete_records(std::string_view label);
 
-// Returns the Tempo version that a chart version installs, such as "2.10.7". If the chart version
-// is unknown and the next known one does not determine the answer, the result is like "3.0.3 or
-// later", which tempo::parse_version() accepts.
+// Returns the Tempo version that a chart version installs, such as "2.10.7". For a chart version
+// that is newer than the built-in chart data, the result may be a lower bound, such as "3.0.3 or
+// later". tempo::parse_version() accepts both forms.
 [[nodiscard]] std::string tempo_of(std::string_view label);
 
 // Returns all known versions of one of Tempo's charts, oldest first. Only their names and versions
@@ -138,8 +146,9 @@ using SharedRelease = std::shared_ptr<const ChartRelease>;
 // Like find_release_for_tempo(), but fills in only the name and versions, which is much cheaper.
 [[nodiscard]] const ChartRelease& listed_release_for(std::string_view name, std::string_view minor);
 
-// Returns a version of the chart whose default `config` template equals `config`, ignoring
-// whitespace: the first version of the newest matching range. Returns null if there is none.
+// Finds the chart version from which the user copied `config`, by comparing it with each default
+// `config` template and ignoring whitespace. Returns the first version of the newest range that
+// matches, or null if none does.
 [[nodiscard]] SharedRelease find_release_with_template(std::string_view name,
                                                        std::string_view config);
 

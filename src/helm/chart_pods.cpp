@@ -26,8 +26,8 @@ bool is_single_binary(const ChartContainer& container) {
   return container.name == "tempo";
 }
 
-// Concatenates the lists named `list` from every values block that applies to the container. The
-// container's own block comes last.
+// Concatenates the lists named `list`, such as `extraEnv`, from `global`, `defaults` and the
+// container's own block of values, in that order. The chart `tempo` uses only the last.
 std::vector<Value> collect_container_items(const ChartContainer& container,
                                            const Installation& installation,
                                            std::string_view list) {
@@ -48,8 +48,8 @@ std::vector<Value> collect_container_items(const ChartContainer& container,
   return items;
 }
 
-// Returns the path of `key` in the first block that sets it, or "" if none does. The blocks are not
-// merged.
+// Returns the path of the `key` that applies to the container, or "" if it is not set. The
+// container's own block wins over `tempo`, which wins over `defaults`; they are not merged.
 std::string find_effective_path(std::string_view key, const ChartContainer& container,
                                 const Value& values, const ChartRelease& release) {
   for (const std::string_view block :
@@ -143,7 +143,8 @@ ChartPod build_component_pod(const ChartContainer& container, const Installation
   return pod;
 }
 
-// Only meaningful for the containers that can have a claim: the single binary and the ingester.
+// Returns the chart's default replica count. It is only correct for the containers that can have a
+// PersistentVolumeClaim: the single binary and the ingester.
 std::int64_t default_replicas_of(const ChartContainer& container) {
   return is_single_binary(container) ? 1 : 3;
 }

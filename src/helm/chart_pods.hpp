@@ -10,8 +10,8 @@
 
 namespace tempo_admission::helm {
 
-// Adds the variables from `extraEnv` and `extraEnvFrom`. A ConfigMap or Secret with unknown
-// contents is fingerprinted by its name.
+// Adds the variables from `extraEnv` and `extraEnvFrom` to `tempo`. If the contents of a referenced
+// ConfigMap or Secret are unknown, its name is hashed in place of the values.
 void add_variables_of_chart(const ChartContainer& container, const Installation& installation,
                             TempoContainer& tempo);
 

@@ -45,7 +45,8 @@ std::vector<std::string> lost_paths(const Member& member, const yaml::LostEntry&
   return paths;
 }
 
-// The finding lists the lost keys but not their values, which may be credentials.
+// Builds the finding for an entry that Helm drops because its key is repeated. The message lists
+// the dropped keys but not their values, which may be credentials.
 Diagnostic diagnose_lost_entry(const Member& member, const yaml::LostEntry& lost,
                                const Texts& texts) {
   const std::string key = in_quotes(member.key);

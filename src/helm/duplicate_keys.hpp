@@ -11,13 +11,14 @@
 
 namespace tempo_admission::helm {
 
-// These check a part of the values that becomes one of Tempo's files. They report even a duplicate
-// that loses nothing, because it may be a copied tenant that was not renamed.
+// These two functions report the duplicate keys in values that become one of Tempo's files. They
+// report a duplicate even if both copies are equal, because the user may have copied a tenant and
+// forgotten to rename it.
 [[nodiscard]] Diagnostics duplicate_keys_in(const yaml::Value& value, const Texts& texts);
 [[nodiscard]] Diagnostics duplicate_keys_in(const yaml::Member& member, const Texts& texts);
 
-// Reports each duplicate key that loses a setting, unless a file in `result` already has that
-// finding. `roots` are the paths of Tempo's charts in the values; other subcharts are skipped.
+// Reports each duplicate key that makes Helm drop a setting, unless a file in `result` already has
+// that finding. `roots` are the paths of Tempo's charts in the values; other subcharts are skipped.
 void add_duplicate_keys(const ReleaseValues& values, std::vector<std::string> roots,
                         const Texts& texts, TenantFiles& result);
 

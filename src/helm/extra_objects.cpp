@@ -59,8 +59,8 @@ class ExtraObjectReader {
     const auto is_template = [](const yaml::Member& member) {
       return has_template_action(string_of(&member.value));
     };
-    // Rules select objects by label, so with a template in the labels it is unknown which rules
-    // apply.
+    // Skip an object whose data or labels contain a template. Its contents are unknown, or else the
+    // rules that apply are, because rules select objects by label.
     if (std::ranges::any_of(data, is_template) || is_text(find_path(object, "metadata.labels")) ||
         std::ranges::any_of(members_at(object, "metadata.labels"), is_template)) {
       if (std::ranges::any_of(data, is_tempo_file)) record_unread_template(object);

@@ -22,15 +22,15 @@ bool directive_mentions(const Directive& directive, std::string_view part) {
   });
 }
 
-// A directive and its position relative to the token check.
+// An nginx directive, and where it is relative to the directives that check a request's token.
 struct DirectiveContext {
   const Directive& directive;
   const Directive* block;  // the enclosing block; null at the top level
-  bool is_before_check;    // runs for every request, before the token check has finished
-  bool is_for_server;      // is directly inside a server that has the token check
-  bool forwards;           // is a server that proxies requests, or is in a block that does
-  bool has_own_check;      // the rules check passwords in their own location, not the chart's
-  bool is_checked;         // is a server that has the token check
+  bool is_before_check;    // the directive runs for every request, before the token check ends
+  bool is_for_server;      // the directive is directly inside a `server` with the token check
+  bool forwards;           // this `server`, or else the enclosing block, proxies requests
+  bool has_own_check;      // passwords are checked at /token/check, not by the chart's locations
+  bool is_checked;         // the directive is a `server` that has the token check
 };
 
 bool skips_token_check(const DirectiveContext& context) {
@@ -113,8 +113,8 @@ class DirectiveIndex {
  private:
   struct Facts {
     std::optional<std::size_t> server;  // the index of the enclosing server
-    bool is_for_every_request = false;  // not inside any location
-    bool forwards = false;              // it, or a directive inside it, proxies requests
+    bool is_for_every_request = false;  // the directive is not inside any `location`
+    bool forwards = false;              // this directive, or one inside it, proxies requests
     std::size_t check_end = 0;          // for a server: the index after its token check
   };
 

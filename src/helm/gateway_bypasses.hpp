@@ -13,8 +13,9 @@ struct Bypass {
   Diagnostic finding;      // its position is not set
 };
 
-// The configuration must contain the rules of gateway-values.yaml, from any chart version.
-// tests/e2e/test_provision_gateway.py tests their effect on nginx.
+// Returns the directives that let a request bypass the token check. The configuration must contain
+// the rules from any version of gateway-values.yaml. tests/e2e/test_provision_gateway.py tests the
+// effect of such directives on a real nginx.
 [[nodiscard]] std::vector<Bypass> find_gateway_bypasses(std::string_view nginx_config);
 
 }  // namespace tempo_admission::helm

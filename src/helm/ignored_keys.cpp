@@ -31,7 +31,7 @@
 namespace tempo_admission::helm {
 namespace {
 
-// Other keys that set the backend workers' retention in charts 3.0 and later.
+// Besides `new_retention_key`, these keys also set the retention in charts 3.0 and later.
 constexpr auto alternative_retention_keys = std::to_array<std::string_view>(
     {"backendWorker.config.compaction.block_retention",
      "tempo.structuredConfig.backend_worker.compaction.block_retention"});
@@ -77,7 +77,7 @@ void collect_ignored_keys(const Value& mapping, const std::string& parent,
   }
 }
 
-// For example, "querier.config" becomes "querier".
+// Removes the `grouping_levels` from a path. For example, "querier.config" becomes "querier".
 std::string strip_grouping_levels(std::string_view path) {
   const std::string folded_path = folded(path);
   auto levels = names_in_path(folded_path);
@@ -85,10 +85,11 @@ std::string strip_grouping_levels(std::string_view path) {
   return joined(levels, ".");
 }
 
-// Finds a key of the same name that the chart reads, and whose path differs only in
-// `grouping_levels`. Prefers the key that accepts the most members of the user's block, and then
-// the shortest path. A `resources` or `persistence` without a component also matches the component
-// that stores the traces. Returns nullopt if nothing fits.
+// Finds where a misplaced key belongs, such as `tempo.retention` for `retention`. Returns nullopt
+// if nothing fits. A candidate has the same name, and a path that differs only in
+// `grouping_levels`. A top-level `resources` or `persistence` also matches that of the component
+// that stores the traces. The best candidate accepts the most of the user's nested keys; ties go to
+// the shortest path.
 std::optional<std::string> find_same_key_elsewhere(const IgnoredKey& key,
                                                    const ChartRelease& release) {
   const std::string name = folded(key.member->key);
@@ -179,8 +180,9 @@ std::optional<std::string> find_similar_tenants_key(const IgnoredKey& key,
   return std::nullopt;
 }
 
-// If only a newer Tempo has the field, the key may be worth keeping: without a pinned version, Helm
-// may install a chart that passes it on.
+// Advises removing the key, unless it is a field that only a later Tempo release has. Such a key
+// may be worth keeping: if the chart version is not pinned, Helm may install a chart that passes it
+// on.
 std::string hint_to_remove_key(const IgnoredKey& key, const ChartContext& context) {
   const ChartRelease& release = *context.values.release;
   const std::string field = to_config_field_path(key);
@@ -190,8 +192,8 @@ std::string hint_to_remove_key(const IgnoredKey& key, const ChartContext& contex
                   : "remove it";
 }
 
-// Returns whether the key sets a non-default listen port. That is harmless while the chart ignores
-// the key, but at the right key it would make Tempo unreachable.
+// Returns whether the key sets a non-default listen port. Moving such a key to where the chart
+// reads it would make Tempo unreachable, because the chart's Services keep the default ports.
 bool would_change_listen_port(const IgnoredKey& key, const ChartRelease& release) {
   const auto& port = key.member->value.source;
   if (!port) return false;
@@ -201,8 +203,9 @@ bool would_change_listen_port(const IgnoredKey& key, const ChartRelease& release
          (field == "server.grpc_listen_port" && port.text() != "9095");
 }
 
-// Returns extra advice if moving a memory limit to `intended_key` would let the default memory
-// ballast use up that limit. Otherwise returns "".
+// Returns advice to turn off Tempo's memory ballast, a large allocation at startup, or "" if none
+// is needed. It is needed if `value` moves to `tempo.resources` and has a memory limit that the
+// chart's default ballast would use up.
 std::string hint_about_ballast(const Value& value, std::string_view intended_key,
                                const ChartContext& context) {
   const auto limit = memory_limit_in_bytes(text_at(value, "limits.memory"));
@@ -215,7 +218,8 @@ std::string hint_about_ballast(const Value& value, std::string_view intended_key
          " to 0";
 }
 
-// Returns the hint to move the value to `intended_key`, or nullopt if that would not work.
+// Returns a hint to move the value to `intended_key`. Returns nullopt if there is no such key, or
+// if Tempo would not start with the value there.
 std::optional<std::string> hint_to_move_value(const Value& value,
                                               const std::optional<std::string>& intended_key,
                                               const ChartContext& context) {
@@ -262,8 +266,8 @@ std::string hint_for_intended_key(const IgnoredKey& key, const ChartContext& con
   return hint_to_remove_key(key, context);
 }
 
-// Advises removing any listen ports that would break the chart's Services, and gives the usual hint
-// for the rest of the block.
+// Returns the hint for an ignored key. Non-default listen ports would break the chart's Services,
+// so the hint is to remove them. The rest of the block gets the hint from hint_for_intended_key().
 std::string hint_for_ignored_key(const IgnoredKey& key, const ChartContext& context) {
   const ChartRelease& release = *context.values.release;
   const std::string reason = ", because the chart's Services keep their own ports";
@@ -332,15 +336,16 @@ std::vector<MisplacedValue> find_misplaced_values(const IgnoredKey& key,
   return misplaced;
 }
 
-// Tempo accepts the units `d` and `w` only in tenant limits; any other retention must use hours.
+// Returns whether the value is a retention in days or weeks where Tempo needs hours. Tempo accepts
+// the units `d` and `w` only under `overrides`.
 bool must_be_written_in_hours(const MisplacedValue& value) {
   return value.key.ends_with("retention") && value.key.find("overrides") == std::string::npos &&
          (value.user_value.ends_with('d') || value.user_value.ends_with('w'));
 }
 
-// Adds the value that actually applies to the message. If the suggested key is already set, advises
-// removing the ignored key, because moving it would change nothing or would replace the running
-// value.
+// Extends the finding's message with the value that applies in place of the ignored one. If the
+// hint suggests a key that the user has already set, changes the hint to "remove it". Moving the
+// value there would either change nothing or replace the value that is in use.
 void add_effective_value_details(const IgnoredKey& key, const ChartContext& context,
                                  Diagnostic& finding) {
   const std::vector<MisplacedValue> misplaced = find_misplaced_values(key, context);
@@ -393,8 +398,8 @@ bool is_enabled_receiver_block(const IgnoredKey& key, const ChartContext& contex
   });
 }
 
-// Returns whether the effective value at `path` equals `expected`. A chart default counts only if
-// the chart version is known and the default is recorded.
+// Returns whether the chart uses the value `expected` for `path`. If the user has not set `path`,
+// this is true only if the chart version and its default for `path` are both known.
 bool has_effective_value(const std::string& path, const Value& expected,
                          const ChartContext& context) {
   const bool is_known =
@@ -404,9 +409,9 @@ bool has_effective_value(const std::string& path, const Value& expected,
          canonical_text(effective_value) == canonical_text(expected);
 }
 
-// Returns whether every setting under the ignored key is known to be in effect anyway.
-// `intended_key` is the key that the chart reads instead, if the parent block determines it, or
-// else "".
+// Returns whether every setting under the ignored key is known to be in effect anyway, for example
+// because it equals the chart's default. `intended_key` is the key that the user meant; pass "" to
+// have it looked up.
 bool is_in_effect_anyway(const IgnoredKey& key, std::string intended_key,
                          const ChartContext& context) {
   const Value& value = key.member->value;
@@ -461,8 +466,8 @@ bool is_never_read(const IgnoredKey& key, const ChartRelease& release) {
 bool is_unlikely_to_be_read_later(const IgnoredKey& key, const ChartRelease& release) {
   if (const auto versions = describe_versions_reading_key(release, key.parent, key.member->key))
     return versions->starts_with("before");
-  // A component may later gain another component's key, but a top-level scalar that exists
-  // elsewhere is misplaced.
+  // A later chart may give one component a key that only another has now, so a nested key proves
+  // nothing. But a top-level scalar whose name the chart reads elsewhere is misplaced.
   if (key.parent.empty() && key.member->value.kind == NodeKind::scalar &&
       find_same_key_elsewhere(key, release))
     return true;
@@ -476,7 +481,8 @@ Diagnostic diagnose_ignored_key(const IgnoredKey& key, const ChartContext& conte
   if (!tenants) {
     Diagnostic finding = make_ignored_key_finding(*key.member, key.path(), "",
                                                   hint_for_ignored_key(key, context), context);
-    // Keys that only older chart versions read are left to check_lost_retention().
+    // For a key that other chart versions read, check_lost_retention() reports the value that
+    // applies.
     if (!describe_versions_reading_key(*context.values.release, key.parent, key.member->key))
       add_effective_value_details(key, context, finding);
     if (auto advice =

@@ -27,11 +27,11 @@ struct IgnoredKey {
 // the values may read.
 [[nodiscard]] std::vector<IgnoredKey> ignored_keys(const ChartValues& values);
 
-// Returns whether no recorded version of this chart reads the key.
+// Returns whether the key is ignored by every known version of this chart.
 [[nodiscard]] bool is_never_read(const IgnoredKey& key, const ChartRelease& release);
 
-// Returns whether later chart versions are unlikely to read the key either, because it was removed,
-// is misplaced, or is a typo of a sibling key.
+// For a key that `release` ignores, returns whether future chart versions will probably ignore it
+// too. That is assumed if the key was removed, is misplaced, or is a typo of a sibling key.
 [[nodiscard]] bool is_unlikely_to_be_read_later(const IgnoredKey& key, const ChartRelease& release);
 
 // The chart version and values being checked, and the other facts needed to report an ignored key.
@@ -48,16 +48,18 @@ struct ChartContext {
 
 [[nodiscard]] Diagnostic diagnose_ignored_key(const IgnoredKey& key, const ChartContext& context);
 
-// Describes the retention and storage settings that apply instead of those under the ignored key,
-// such as "in 'retention', 168h is written, and 24h applies".
+// Describes the retention and storage settings that the user wrote under the ignored key, and the
+// values that apply instead. An example is "in 'retention', 168h is written, and 24h applies".
 [[nodiscard]] std::vector<std::string> describe_effective_defaults(const IgnoredKey& key,
                                                                    const ChartContext& context);
 
-// Returns a finding if the retention is set only where older chart versions read it. Unlike
-// ignored_keys(), this also looks below YAML anchors.
+// Returns a finding if the retention is set only under a key that the chart no longer reads, so
+// that the chart's default retention applies. Unlike ignored_keys(), this also looks below YAML
+// anchors.
 [[nodiscard]] std::optional<Diagnostic> check_lost_retention(const ChartContext& context);
 
-// Returns a finding if tenants are under the key that only older chart versions read them from.
+// Returns a finding if the tenants' overrides are under a key from which this chart version no
+// longer reads them, such as `overrides` instead of `per_tenant_overrides`.
 [[nodiscard]] std::optional<Diagnostic> check_misplaced_tenants(const ChartContext& context);
 
 }  // namespace tempo_admission::helm

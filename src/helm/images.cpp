@@ -13,9 +13,9 @@
 namespace tempo_admission::helm {
 namespace {
 
-// Returns "" for the chart's default image, even if the values spell out its tag. If the chart
-// version is unknown, so is the default, and a component without a tag is grouped with the first
-// one that has a tag.
+// Returns the tag by which to group a component. The chart's default image gives "", even if the
+// values spell out its tag. If the chart version is unknown, its default tag is unknown too. A
+// component without a tag is then grouped with the first component that has one.
 std::string normalized_tag(const Image& image, const TenantFile& file) {
   if (file.chart.empty()) return image.tag.empty() ? file.tempo.image_tag : image.tag;
   return image.tag == file.tempo.of_chart ? std::string() : image.tag;

@@ -15,7 +15,8 @@
 
 namespace tempo_admission::helm {
 
-// A key in the values that holds tenants or a part of tempo.yaml in some version of a chart.
+// A key that was found in the user's values, and from which some version of a chart reads tenants
+// or a part of tempo.yaml.
 struct Found {
   const yaml::Member* member = nullptr;
   std::string path;               // "spec.values.tempo.per_tenant_overrides"
@@ -56,15 +57,16 @@ struct Installation {
 [[nodiscard]] RunningTempo running_tempo(const Installation& installation,
                                          const ChartValues& values, const Texts& texts);
 
-// Returns the values paired with the chart version to render: the upgrade target if there is one,
-// or else the current version.
+// Returns the user's values paired with the chart version to render. With --upgrade, that is the
+// chart for the target Tempo version. Otherwise it is the current chart version.
 [[nodiscard]] ChartValues values_to_read(const ChartValues& current, const Settings& settings);
 
 // Returns "MinIO" if the chart installs that object store, or else "".
 [[nodiscard]] std::string bundled_store_of(const ChartValues& values);
 
-// Returns the chart versions that may be installed, oldest first; never empty. With a label, that
-// is one version. Without one, it is those of newest_releases() that fit the values best.
+// Returns the chart versions that may be installed, oldest first; never empty. If the installation
+// specifies its chart version, there is one result. Otherwise the results are the versions from
+// newest_releases() that best fit the keys in the values.
 [[nodiscard]] std::vector<ChartValues> possible_releases(const Installation& installation);
 
 // Adds the installation's tempo.yaml to `result`, with findings for the keys that the chart

@@ -31,7 +31,8 @@
 namespace tempo_admission::helm {
 namespace {
 
-// Keys that stop the chart from rendering a tempo.yaml that can be checked, each with its reason.
+// If one of these keys is enabled, the chart's tempo.yaml cannot be predicted. Each key comes with
+// the reason to show to the user.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 2> unsupported_config_keys = {{
     {"useExternalConfig", "tempo.yaml is not in these values; check the object that holds it"},
     {"enterprise.enabled", "installs Grafana Enterprise Traces, whose tempo.yaml is not known"},
@@ -64,10 +65,10 @@ constexpr std::array<Refusal, 3> refusals = {{
      "install the object store separately, and set 'storage.trace.s3'"},
 }};
 
-// A block in the charts' default `config` that newer Tempo versions have removed.
+// A block that older charts write into tempo.yaml, but that later Tempo releases have removed.
 struct DroppedBlock {
   std::string_view name;
-  std::string_view field;  // a field that exists exactly as long as the block does
+  std::string_view field;  // Tempo has the block if and only if it has this field
 };
 constexpr auto dropped_blocks = std::to_array<DroppedBlock>({
     {"compactor", "compactor.compaction.block_retention"},
@@ -111,8 +112,9 @@ class ConfigWriter {
     return file;
   }
 
-  // Renders tempo.yaml from the recorded fields of `template_release`. If the user has a custom
-  // template, only the fields whose values it refers to are rendered.
+  // Renders tempo.yaml from the built-in list of fields that `template_release` writes. If the user
+  // has a custom `config` template, a field is rendered only if that template mentions its values
+  // key.
   [[nodiscard]] TenantFile render_from_fields(const ChartValues& values,
                                               const ChartRelease& template_release,
                                               std::string_view custom_template = {}) const {
@@ -120,7 +122,8 @@ class ConfigWriter {
     std::vector<ChartField> fields;
     for (const ChartField& field : template_release.fields) {
       const std::string source(source_of(*field.value));
-      // A string in place of the `overrides` mapping is reported when the tenants are rendered.
+      // Skip `overrides` if the user wrote a string instead of a mapping. That mistake is reported
+      // when the overrides file is rendered.
       if (field.path == "overrides" && !string_of(find_path(user_values_, source)).empty()) {
         file.is_exact = file.is_whole = false;
         continue;
@@ -169,8 +172,9 @@ class ConfigWriter {
     if (!yaml_text.starts.empty()) file.origin = origin_of(yaml_text, texts_);
   }
 
-  // For a chart newer than the records, assumes that an unknown key is copied into tempo.yaml like
-  // its sibling keys, provided that Tempo has the field.
+  // Guesses the fields of a chart version that is newer than the built-in chart data. An unknown
+  // values key is assumed to be copied into tempo.yaml like its sibling keys, provided that Tempo
+  // has the field.
   void add_new_fields(const ChartValues& values, std::span<const ChartField> fields,
                       Value& config) const {
     const auto parent_of = [](std::string_view path) { return path.substr(0, path.rfind('.')); };
@@ -202,7 +206,8 @@ class ConfigWriter {
   HasField has_field_;
 };
 
-// The last file added receives the findings about the values as a whole.
+// Renders the installation's tempo.yaml into `result.configs`. At least one file is always added,
+// so that the caller can attach the findings about the values to the last one.
 void add_config_files(const ConfigWriter& writer, const std::vector<ChartValues>& releases,
                       TenantFiles& result) {
   const ChartValues& newest = releases.back();
@@ -243,9 +248,9 @@ std::optional<Diagnostic> find_chart_refusal(const ChartValues& values, Position
   return std::nullopt;
 }
 
-// Reports a `config` template that writes blocks which this Tempo version has removed, typically
-// because it was copied from an older chart. A custom template gets only a warning, because a
-// condition in it may skip the block.
+// Reports a `config` template that writes blocks which this Tempo version has removed. That
+// typically happens if the template was copied from an older chart. An exact copy is an error. An
+// edited template gets only a warning, because a condition in it may skip the block.
 std::optional<Diagnostic> check_outdated_template(const ChartContext& context,
                                                   const std::string& tempo) {
   const Member* config = member_at(*context.values.users, "config");
@@ -275,14 +280,15 @@ std::string effective_tempo_version(const TenantFile& file, const ChartContext& 
                                                      : "";
 }
 
-// Only a directory search can show that no other values file supplies what the chart needs.
+// Returns whether the exact chart version and all of its values are known. This requires a
+// directory search, because only that can show that no further values file exists.
 bool is_installation_fully_known(const Installation& installation, const Settings& settings) {
   return settings.is_search && installation.is_complete && installation.label &&
          is_recorded(*installation.label);
 }
 
-// Returns whether the chart is specified, but Helm may install a version of it that is not known
-// here.
+// Returns whether the chart's name is specified but its version is open, so that Helm may install a
+// version that is missing from the built-in chart data.
 bool is_unpinned(const Installation& installation) {
   return installation.is_named && (!installation.label || installation.label->ends_with(or_later));
 }
@@ -291,9 +297,11 @@ bool is_newer_than_records(const Installation& installation) {
   return installation.label && is_after_records(*installation.label);
 }
 
-// Reports the keys that the chart in `context` ignores. If the current chart version is not
-// recorded, reports only three kinds: keys that the current version reads, keys that no version of
-// an unpinned chart reads, and keys that a later version is unlikely to read.
+// Reports the keys that the chart in `context` ignores. If the built-in chart data lacks the
+// installed chart version, a key is reported only in these cases:
+//  - The installed version reads the key, but the upgrade target does not.
+//  - The chart version is not pinned, and no known version reads the key.
+//  - The version is newer than the data, and the key looks removed, misplaced or mistyped.
 void report_ignored_keys(const Installation& installation, const ChartValues& current,
                          const ChartContext& context, Diagnostics& findings) {
   const bool is_known = installation.label && is_recorded(*installation.label);
@@ -316,7 +324,7 @@ void report_ignored_keys(const Installation& installation, const ChartValues& cu
   }
 }
 
-// Reports settings that are under keys which only older chart versions read.
+// Reports a retention or tenants that are under a key which the chart has since moved.
 void report_moved_settings(const Installation& installation, const ChartValues& current,
                            const ChartContext& context, Diagnostics& findings) {
   const bool is_known = installation.label && is_recorded(*installation.label);

@@ -47,7 +47,8 @@ MoveOutcome predict_move_outcome(const Value& value, const std::string& new_key,
   const std::string field = find_target_field(new_key, release);
   if (has_field(field, release.tempo))
     return works_if(is_null(value) || field_takes(field, value.kind, release.tempo));
-  // The limits below `overrides` have two formats, and has_field() knows only one of them.
+  // Accept any field below `overrides`. Tenant limits have a legacy and a current format, and
+  // has_field() knows only one of them.
   if (value.members.empty())
     return works_if(field.empty() || field.starts_with("overrides.") ||
                     field_takes(field, value.kind, release.tempo));

@@ -9,10 +9,10 @@
 namespace tempo_admission::helm {
 
 enum class MoveKind : std::uint8_t {
-  value,     // the whole value; a mapping is merged into one at the new key
-  settings,  // like `value`, for tempo.yaml's `overrides:`; not for legacy flat limits
-  tenants,   // only the entries that are tenants
-  flag,      // the value of one flag in a list of arguments
+  value,     // moves the whole value; two mappings are merged
+  settings,  // like `value`, but fails if the value has tenant limits in the legacy flat format
+  tenants,   // moves only the entries that are tenants
+  flag,      // moves the value of one flag out of a list of arguments
   nothing    // there is no new key, so the user must decide what to do
 };
 
@@ -22,7 +22,7 @@ struct MovedKey {
   std::string_view from;
   std::string_view to = {};
   MoveKind kind = MoveKind::value;
-  std::string_view flag_or_advice = {};  // advice is for MoveKind::nothing
+  std::string_view flag_or_advice = {};  // the flag's name for `flag`; advice for `nothing`
 };
 
 // The retention key of charts before 3.0, and that of later charts.

@@ -11,7 +11,8 @@
 namespace tempo_admission::helm {
 namespace {
 
-// Neither '#' nor '}' ends a word, and the '{' of "${" is part of the word.
+// Returns whether nginx ends an unquoted word at `index`. A '#' or '}' does not end a word, and
+// neither does the '{' of "${".
 bool ends_word(std::string_view text, std::size_t index) {
   return is_blank_or_break(text[index]) || text[index] == ';' ||
          (text[index] == '{' && text[index - 1] != '$');

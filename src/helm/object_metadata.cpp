@@ -51,7 +51,8 @@ std::string app_name_of(const Value& values) {
   return std::string(name_override.empty() ? "tempo" : name_override);
 }
 
-// Returns "" if the name depends on the release name, and that is unknown.
+// Returns the name of the object in which tempo-distributed stores `file`. Returns "" if that name
+// depends on a Helm release name that is unknown.
 std::string distributed_chart_object_name(const Installation& installation,
                                           const TenantFile& file) {
   const Value& values = *installation.values;
@@ -111,7 +112,8 @@ kube::PlannedObject object_in_tempo_chart(const Installation& installation,
   const bool is_distributed = installation.chart != "tempo";
   kube::PlannedObject object = make_release_object(*installation.release, file);
   add_labels_from_values(installation, object);
-  // The chart `tempo` names its objects after the alias that an umbrella chart gives it.
+  // The name is unknown if values are missing. It is also unknown if the chart `tempo` is a
+  // subchart, because it then names its objects after its alias in the umbrella chart.
   const bool may_be_renamed =
       !installation.is_complete || (!is_distributed && !installation.release->subchart.empty());
   set_label(app_label, may_be_renamed ? "" : app_name_of(values), object);

@@ -23,8 +23,8 @@ namespace tempo_admission::helm {
 [[nodiscard]] kube::PlannedObject object_in_tempo_chart(const Installation& installation,
                                                         const TenantFile& file);
 
-// Returns the name and labels of the ConfigMap in which tempo-tenants stores `file`: the declared
-// tenants or the limits.
+// Returns the name and labels of the ConfigMap in which the tempo-tenants chart stores `file`,
+// which holds either the declared tenants or their overrides.
 [[nodiscard]] kube::PlannedObject plan_tenants_chart_object(const Release& release,
                                                             const TenantFile& file);
 

@@ -33,7 +33,8 @@ class ResourceDecoder {
                   Diagnostics& findings)
       : kind_(kind), is_newer_(is_newer), texts_(texts), findings_(findings) {}
 
-  // `path` has the form used in the records, with * for a list item or a user-chosen key.
+  // Decodes `value` in place, and removes unknown and unset keys. In `path`, a * stands for a list
+  // item or a user-chosen key, as in "spec.limits.perTenant.*".
   void decode(Value& value, const std::string& path) {
     if (const std::string inner = path + ".*"; kind_.keys.contains(inner)) {
       for (Value& item : value.items) decode(item, inner);
@@ -97,8 +98,9 @@ class ResourceDecoder {
   std::size_t unknown_keys_ = 0;
 };
 
-// Reads the tenant IDs, and reports limits keyed by a tenant's name, because the gateway sends
-// Tempo the ID. Source: authentication/http.go of observatorium/api.
+// Reads the `tenantId` of each tenant. Also reports per-tenant settings that are keyed by
+// `tenantName`: they never apply, because the gateway sends Tempo the ID. Source:
+// authentication/http.go of observatorium/api.
 void read_tenant_ids(const Texts& texts, DecodedResource& resource) {
   const Value& tree = resource.tree;
   std::set<std::string> ids;

@@ -18,7 +18,8 @@ struct DecodedResource {
   Diagnostics findings = {};
 };
 
-// `is_newer` means that the operator is newer than the records. It may then have any key, so only
+// Decodes a TempoStack or TempoMonolithic, whose known keys are in `kind`. Set `is_newer` if the
+// operator is newer than the built-in list of keys. Any unknown key may then be valid, so only
 // typos of known keys are reported.
 [[nodiscard]] DecodedResource decode_resource(const yaml::Value& object, const ChartRelease& kind,
                                               bool is_newer, const Texts& texts);

@@ -44,7 +44,8 @@ bool is_receiver_on(const Value& receiver, std::string_view folded_protocol,
   return is_on_if_listed ? !is_null(receiver) : has_enabled_switch(receiver);
 }
 
-// The key is either a receiver, such as `jaeger`, or a protocol directly below one.
+// If the key refers to a receiver that is on, returns a hint on where to turn it off. The key is
+// either a receiver, such as `jaeger`, or a protocol directly below one.
 std::optional<std::string> hint_to_disable_receiver(std::string_view folded_parent,
                                                     std::string_view folded_key,
                                                     const ChartValues& values,

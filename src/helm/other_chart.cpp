@@ -18,7 +18,8 @@
 namespace tempo_admission::helm {
 namespace {
 
-// With fewer keys, it is more likely that they are just misplaced, so each gets its own hint.
+// It takes this many keys to conclude that the values are for the wrong chart. Fewer keys are more
+// likely just misplaced, so each gets its own hint.
 constexpr std::size_t min_keys_of_other_chart = 3;
 
 Diagnostic make_wrong_chart_finding(std::span<const IgnoredKey> keys,
@@ -49,7 +50,8 @@ std::optional<Diagnostic> extract_keys_of_other_chart(std::vector<IgnoredKey>& i
   if (ignored.size() < min_keys_of_other_chart) return std::nullopt;
   const ChartRelease& release = *context.values.release;
   const std::string other_chart = release.name == "tempo" ? "tempo-distributed" : "tempo";
-  // A key that another version of this chart reads gets its own finding, often with an edit.
+  // Count only keys that no version of the installed chart reads. A key from another version of it
+  // gets its own finding, often with an edit for --fix.
   const auto belongs_to_other_chart = [&](const IgnoredKey& key) {
     return is_never_read(key, release) &&
            std::ranges::any_of(newest_releases(), [&](const SharedRelease& candidate) {

@@ -26,7 +26,8 @@
 namespace tempo_admission::helm {
 namespace {
 
-// The keys of a volume that do not refer to storage that outlives the pod.
+// The keys of a `volumes` item other than persistent volume sources: `name`, and the sources whose
+// files are deleted with the pod.
 constexpr auto non_persistent_volume_keys =
     std::to_array<std::string_view>({"name", "emptyDir", "ephemeral", "configMap", "secret",
                                      "projected", "downwardAPI", "gitRepo", "image"});
@@ -52,8 +53,8 @@ std::string flatten_to_text(const Value& value) {
   return text;
 }
 
-// Reads a `configMapRef`, `secretRef`, `configMapKeyRef` or `secretKeyRef`. Any other source only
-// gets a fingerprint.
+// Stores in `variable` the object and key that a `configMapRef`, `secretRef`, `configMapKeyRef` or
+// `secretKeyRef` refers to. For any other source, such as `fieldRef`, only a hash is stored.
 void read_reference(const Value& source, const TextSubstitution& substitute,
                     DeclaredVariable& variable) {
   for (const Member& member : source.members) {
@@ -98,7 +99,7 @@ DeclaredVariable parse_env_item(const Value& item, const TextSubstitution& subst
   return variable;
 }
 
-// Returns "" if nothing can set the variable.
+// Returns the hash of the variable's value, or "" if the variable is certainly unset.
 std::string variable_fingerprint(const std::string& name, const Environment& environment) {
   auto found = environment.find(name);
   if (found == environment.end()) found = environment.find(any_variable);

@@ -111,8 +111,8 @@ void expand_tenant_entry(Member entry, Value& values, TenantFile& file) {
   append(values, "tenants", with_member(entry.value, "name", make_value(entry.key)));
 }
 
-// Expands `tenantsByName` into the three lists. Like the chart, it refuses a null entry, which
-// could mean either "use the defaults" or "remove the tenant".
+// Expands `tenantsByName` into the lists `tenants`, `access_policies` and `tokens`. Like the chart,
+// this refuses a null entry, which could mean either "use the defaults" or "remove the tenant".
 void expand_short_form(Value& values, const Texts& texts, TenantFile& file) {
   const auto expect_mapping = [&](const Value* value) {
     if (value == nullptr || value->kind == NodeKind::mapping) return true;
@@ -153,8 +153,9 @@ TenantFile render_declaration(Value values, const Texts& texts) {
   return file;
 }
 
-// Every tenant gets a copy of the common limits, so a small file could otherwise cause unbounded
-// work. This is four times the capacity of a ConfigMap.
+// The maximum size of `limits.common` times the number of tenants. Every tenant gets a copy of it,
+// so a small file could otherwise cause unbounded work. This is four times the capacity of a
+// ConfigMap.
 constexpr std::size_t max_inherited_bytes = 4U << 20U;
 
 void drop_nulls(Value& value) {
@@ -162,7 +163,8 @@ void drop_nulls(Value& value) {
   for (Member& member : value.members) drop_nulls(member.value);
 }
 
-// Renders the limits as templates/_limits.tpl does, and reports what values.schema.json refuses.
+// Renders the tenants' limits into an overrides file, as templates/_limits.tpl does. Also reports
+// the values that the chart's values.schema.json refuses.
 class LimitsRenderer {
  public:
   LimitsRenderer(const Value& values, const Settings& settings, const Texts& texts)
@@ -188,7 +190,7 @@ class LimitsRenderer {
     Value& blocks = make_member(file, "overrides").value;
     blocks.kind = NodeKind::mapping;
     for (auto& [tenant, tenant_limits] : limits_by_tenant_) {
-      // A block gets the position of the tenant's own limits, or else that of the common limits.
+      // A tenant's entry gets the source position of its own limits, or else of `limits.common`.
       Member block = common_;
       if (tenant_limits.value.kind == NodeKind::mapping)
         overlay_member(block, std::move(tenant_limits));
@@ -213,8 +215,8 @@ class LimitsRenderer {
                                        "Helm fails: " + std::move(message), std::move(hint)));
   }
 
-  // Returns false for a missing or null member. Reports an error for any other that is not a
-  // mapping.
+  // Returns whether the member is a mapping. If it is not, reports an error, unless the member is
+  // missing or null.
   bool expect_mapping(const Member* member) {
     if (member == nullptr || is_null(member->value)) return false;
     if (member->value.kind == NodeKind::mapping) return true;
@@ -240,8 +242,8 @@ class LimitsRenderer {
     }
   }
 
-  // Returns the limits as the template receives them, after Helm's conversions. These may change
-  // the key too.
+  // Returns a tenant's limits as the template receives them, after Helm's YAML conversions. The
+  // conversions may also change the member's key.
   Member apply_helm_conversions(const Member& limits, const std::string& tenant = {}) {
     Value wrapper{.kind = NodeKind::mapping, .members = {limits}};
     if (!passage_.pass_limits(wrapper.members.front(), tenant)) can_be_written_ = false;
@@ -274,7 +276,7 @@ class LimitsRenderer {
   TenantFile file_;
 };
 
-// Adds the limits file as templates/limits.yaml renders it.
+// Adds the overrides file with the tenants' limits, as templates/limits.yaml renders it.
 void add_limits(const Value& values, const Settings& settings, const Release& release,
                 const std::string& path, const Texts& texts, TenantFiles& result) {
   LimitsRenderer renderer(values, settings, texts);
@@ -309,7 +311,8 @@ void add_files_of_tenants_chart(const ReleaseValues& values, const Settings& set
   result.has_tenants_chart =
       chart_values != nullptr || base_name(values.release.chart.name) == tenants_chart;
   if (chart_values == nullptr) return;
-  // A base or a copy of the chart may leave it to its overlays to declare the tenants.
+  // Incomplete values, such as a base or a copy of the chart, may have no tenants because an
+  // overlay declares them.
   const bool may_lack_lists = !values.release.is_complete;
   if ((may_lack_lists || settings.is_search) && !declares_something(*chart_values)) return;
   TenantFile file = render_declaration(*chart_values, texts);

@@ -11,13 +11,13 @@
 
 namespace tempo_admission::helm {
 
-// If the release's values are for tempo-tenants, adds the tenants.yaml and the limits that it
-// renders.
+// If the release's values are for the tempo-tenants chart, adds the two files that it renders:
+// tenants.yaml, and the overrides file with the tenants' limits.
 void add_files_of_tenants_chart(const ReleaseValues& values, const Settings& settings,
                                 const Texts& texts, TenantFiles& result);
 
-// Like check_gateway(), but each finding points at the value that causes it. Returns nullopt unless
-// the values enable a token gateway.
+// Like check_gateway(), but each finding points at the Helm value that causes it. Returns nullopt
+// unless the values enable a gateway that authenticates the tokens of declared tenants.
 [[nodiscard]] std::optional<TenantFile> check_gateway_values(const Installation& installation,
                                                              const Texts& texts);
 

@@ -30,8 +30,8 @@
 namespace tempo_admission::helm {
 namespace {
 
-// A directive that every version of gateway-values.yaml contains, and that users' additions leave
-// intact.
+// A directive whose presence shows that the gateway checks tokens. Every version of
+// gateway-values.yaml contains it, and lines that users add do not change it.
 struct GatewayRule {
   std::string_view snippet;
   std::string_view directive;  // in the form that normalize_directives() returns
@@ -51,8 +51,8 @@ std::string normalize_directives(std::string_view config) {
   return text;
 }
 
-// Returns a finding if a rule is missing. Its path is that of the snippet that should contain the
-// first missing rule.
+// Returns a finding if the configuration lacks one of `gateway_rules`. The finding's `path` is the
+// values key of the snippet that should contain the first missing rule.
 std::optional<Diagnostic> check_required_rules(std::string_view config) {
   const std::string directives = normalize_directives(config);
   const auto* const missing = std::ranges::find_if(gateway_rules, [&](const GatewayRule& rule) {
@@ -85,7 +85,8 @@ class NginxConfig {
   }
 
   [[nodiscard]] const std::string& text() const { return text_; }
-  // Returns the user's `file` template if it omits a snippet, or else null.
+  // If the user's custom `gateway.nginxConfig.file` omits `httpSnippet` or `serverSnippet`, returns
+  // that key. Otherwise returns null.
   [[nodiscard]] const yaml::Member* file_missing_snippet() const {
     return printed_.size() < snippets.size() ? file_ : nullptr;
   }
@@ -116,8 +117,8 @@ class NginxConfig {
     text_ += text;
   }
 
-  // Each snippet is added only once, although a template may mention it twice: to test it and to
-  // print it.
+  // Appends the snippet that a template action such as {{ .httpSnippet }} prints. Each snippet is
+  // appended only once, although a template may mention it both to test it and to print it.
   void expand_snippet_action(std::string_view action) {
     for (const std::string_view name : snippets) {
       if (action.find('.' + std::string(name)) == action.npos || !printed_.insert(name).second)

@@ -19,7 +19,8 @@
 namespace tempo_admission::helm {
 namespace {
 
-// A template reads the values of a block only if that block and all above it are enabled.
+// Returns whether all blocks that enclose `shape.path` are enabled. The chart's templates read the
+// value only in that case.
 bool are_blocks_enabled(const Value& user_values, const ChartShape& shape) {
   const auto off_by_default = split(shape.required_switches, ' ');
   const std::string_view path = shape.path;
@@ -63,14 +64,14 @@ std::string hint_for_shape(const ChartShape& shape, const Value& value,
 void report_wrong_shapes(const Installation& installation, std::span<const ChartValues> releases,
                          const Texts& texts, Diagnostics& findings) {
   const Value& user_values = *installation.values;
-  // Use the newest chart version with recorded shapes; a version whose files were not read has
-  // none.
+  // Use the newest chart version for which the required types are known. They are unknown for
+  // versions that the built-in chart data has only from users' reports.
   const auto recorded =
       std::find_if(releases.rbegin(), releases.rend(),
                    [](const ChartValues& candidate) { return !candidate.release->shapes.empty(); });
   if (recorded == releases.rend()) return;
-  // The default tempo.yaml template may be the only reader of a key, so the failure is uncertain if
-  // the user replaces that template.
+  // Helm may not fail if the user replaces the default tempo.yaml template, because that template
+  // may be the only one that reads the key.
   const bool is_certain = (!installation.label || is_recorded(*installation.label)) &&
                           !has_any_path(user_values, {"config", "useExternalConfig"});
   for (const ChartShape& shape : recorded->release->shapes) {

@@ -10,6 +10,7 @@
 
 namespace tempo_admission::helm {
 
+// Reports values that the chart cannot use as written, such as a string where it needs a mapping.
 // `releases` are the chart versions that may be installed, oldest first.
 void report_unusable_values(const Installation& installation, std::span<const ChartValues> releases,
                             const Texts& texts, Diagnostics& findings);

@@ -48,8 +48,8 @@ yaml::Member& make_member(yaml::Value& value, std::string_view path,
 
 void clear_source_positions(yaml::Value& value);
 
-// What a null in the upper mapping does to a member of the lower one. Helm removes a chart default,
-// while the template function mergeOverwrite replaces the value with null.
+// How overlay() treats a null in the overriding mapping. Helm removes the chart's default for that
+// key, while the template function mergeOverwrite replaces the value with null.
 enum class Nulls : unsigned char { remove, replace };
 
 // Merges `upper` into `lower`: mappings are merged, and anything else is replaced. A key in both

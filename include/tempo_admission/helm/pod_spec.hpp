@@ -17,7 +17,7 @@
 
 namespace tempo_admission::helm {
 
-// Maps variable names to fingerprints of their values, like TempoContainer::environment.
+// Maps variable names to hashes of their values, like TempoContainer::environment.
 using Environment = std::map<std::string, std::string>;
 inline constexpr const char* any_variable = "*";
 
@@ -44,8 +44,8 @@ using TextSubstitution = std::function<std::string(const std::string&)>;
     std::span<const yaml::Value> env_from, std::span<const yaml::Value> env,
     const TextSubstitution& substitute = std::identity());
 
-// Returns the fingerprint of each data key of a ConfigMap or Secret. The result contains
-// `any_variable` if the object may have more keys.
+// Given a ConfigMap or Secret such as "ConfigMap/tempo", returns a hash of the value of each data
+// key. If the object may have further keys, the result also contains the key `any_variable`.
 using ObjectDataLookup = std::function<Environment(const std::string& object)>;
 
 // Returns the lookup result for an object that is not in the input, and so may have any key.
@@ -80,8 +80,9 @@ void add_probe(const yaml::Value& parent, const std::string& path, std::vector<P
 // An empty tag means "latest".
 [[nodiscard]] bool is_released_image(std::string_view repository, std::string_view tag);
 
-// Returns who owns a new claim that is the pod's volume `name`: root, unless `fs_group` is set or
-// an init container can write to the volume and so may run chown.
+// Returns the owner of a freshly provisioned PersistentVolumeClaim that the pod mounts as volume
+// `name`. That is normally root. It is `unknown` if `fs_group` is set, or if an init container
+// mounts the volume writable and so may run chown.
 [[nodiscard]] FileSystem::Owner initial_claim_owner(std::string_view name,
                                                     std::string_view fs_group,
                                                     std::span<const yaml::Value> init_containers);
@@ -92,8 +93,8 @@ void add_probe(const yaml::Value& parent, const std::string& path, std::vector<P
 [[nodiscard]] std::string describe_persistent_volume(const yaml::Value& volume);
 // Describes the claim that a StatefulSet creates from a claim template for its first pod.
 [[nodiscard]] std::string claim_of_template(std::string_view name, std::string_view stateful_set);
-// Describes the part of `volume` that a `volumeMounts` item mounts. Returns "" if `volume` is
-// empty.
+// Adds the `subPath` of a `volumeMounts` item to the description `volume`, as in "directory 'wal'
+// of claim 'data'". Returns `volume` unchanged if it is empty or there is no `subPath`.
 [[nodiscard]] std::string describe_mounted_part(std::string volume, const yaml::Value& mount);
 
 // Returns whether a key at any depth asks a mutating webhook to inject sidecars or volumes, as

@@ -14,7 +14,8 @@ struct ChartVersion {
   std::string name;  // e.g. "tempo-distributed"; a leading path or URL is ignored
   std::string version;
   std::string repository = {};  // "https://grafana.github.io/helm-charts"; empty if it is not known
-  std::string address_of_alias = {};  // the URL of the alias "grafana" in "grafana/tempo"
+  // The URL that a repository alias stands for, such as that of "grafana" in "grafana/tempo".
+  std::string address_of_alias = {};
 };
 
 // A Service that the user defines outside the chart, and that may select the release's pods.
@@ -25,19 +26,22 @@ struct OwnService {
 };
 
 struct Release {
-  ChartVersion chart = {};        // if empty, taken from the caller or guessed from the keys
-  bool is_chart_unknown = false;  // `chart` is only the name of a directory or an object
-  std::string subchart = {};      // in an umbrella chart, the path of the values for `chart`
-  bool is_complete = true;        // false if the chart also gets values that are not known
-  std::string name = {};          // the Helm release name; empty if unknown
+  ChartVersion chart = {};  // if empty, taken from the caller or guessed from the keys
+  // True if the chart was not recognized. `chart` then has only the name of a directory or an
+  // object.
+  bool is_chart_unknown = false;
+  std::string subchart = {};  // in an umbrella chart, the path of the values for `chart`
+  bool is_complete = true;    // false if the chart also gets values that are not known
+  std::string name = {};      // the Helm release name; empty if unknown
   // The known ConfigMaps and Secrets from which the pods take environment variables. Maps each
-  // object to the fingerprints of its data keys.
+  // object to its data keys, and each key to a hash of its value.
   std::map<std::string, std::map<std::string, std::string>> objects = {};
   // Top-level keys outside `subchart` that are intended for Tempo, but that nothing in the umbrella
   // chart reads.
   std::vector<std::string> stray_keys = {};
   std::vector<OwnService> own_services = {};
-  // True if no release refers to this values file, and no nearby file could be its base or overlay.
+  // True if this values file probably holds all of the values: no release refers to it, and no
+  // nearby file could be its base or overlay.
   bool is_only_values_file = false;
 };
 

@@ -17,10 +17,12 @@ namespace tempo_admission::helm {
 struct ReleaseValues {
   Release release;  // if it has no chart, Settings::chart applies
   yaml::Value merged = {};
-  std::string root = {};    // the values' path in their file, e.g. "spec.values."
-  Position start = {1, 1};  // the release's position, for findings about no single value
+  std::string root = {};  // the values' path in their file, e.g. "spec.values."
+  // The position of the release itself. It is used for findings that concern no specific value.
+  Position start = {1, 1};
   bool is_secret = false;
-  std::optional<Position> ignored_document = {};  // where Helm 3 stops reading a values file
+  // The start of a further YAML document in a values file, which Helm 3 ignores.
+  std::optional<Position> ignored_document = {};
 };
 
 // Returns whether tempo.yaml has this field in a Tempo version such as "2.9.0". A block of fields
@@ -37,7 +39,8 @@ struct Settings {
   bool (*takes_text)(std::string_view field) = nullptr;
   HasField has_field = [](std::string_view, std::string_view) { return false; };
   FieldTakes field_takes = [](std::string_view, yaml::NodeKind, std::string_view) { return true; };
-  bool is_search = false;      // a search found the values, so they need not declare tenants
+  // A directory search found the values. Values without tenants are then skipped, not reported.
+  bool is_search = false;
   std::string image_tag = {};  // set by the user; overrides the tag in the values
 };
 
@@ -49,7 +52,8 @@ struct TenantFiles {
   std::vector<TenantFile> gateways;
   std::vector<ExtraObject> objects;
   std::vector<UnreadValue> unread;
-  // The chart ranges assumed for lack of a version, e.g. "tempo-distributed >=1.33".
+  // The ranges of chart versions that were assumed because the values specify no version, such as
+  // "tempo-distributed >=1.33".
   std::vector<std::string> assumed;
   bool has_tenants_chart = false;  // some of the values are for tempo-tenants
 

@@ -12,18 +12,20 @@ namespace tempo_admission::helm {
 
 enum class Passwords : bool { unknown, declared_tokens };
 
-// Returns whether the gateway authenticates declared tokens: it uses their password Secret, or
-// contains some of the rules.
+// Returns whether this nginx gateway is meant to authenticate the tokens of declared tenants. That
+// is assumed if it uses the Secret with their passwords, or if its configuration contains some of
+// the rules from gateway-values.yaml.
 [[nodiscard]] bool is_token_gateway(std::string_view nginx_config, Passwords passwords);
 
-// Returns the nginx.conf content that tempo-distributed values produce, or "" unless they enable a
-// token gateway.
+// Returns the nginx.conf that these tempo-distributed values produce. Returns "" if the gateway is
+// disabled, or does not authenticate the tokens of declared tenants.
 [[nodiscard]] std::string token_gateway_config(const yaml::Value& values);
 
 [[nodiscard]] bool has_gateway_rules(std::string_view nginx_config);
 
-// Checks a token gateway. Reports that the rules are missing, or else each directive that bypasses
-// them, with its position in `nginx_config`.
+// Checks a gateway that authenticates the tokens of declared tenants. Reports if the rules from
+// gateway-values.yaml are missing. Otherwise reports each directive that bypasses those rules, with
+// its position in `nginx_config`.
 [[nodiscard]] Diagnostics check_gateway(std::string_view nginx_config);
 
 }  // namespace tempo_admission::helm
