@@ -13,12 +13,13 @@ namespace tempo_admission::app {
 
 class BaseTree {
  public:
-  // Matches the base with the working directory. If the command has a single path that the base
-  // does not contain, the base may match that directory, or that file's directory, instead. Adds
-  // the base to the command's excludes, so that it is not searched as part of the current files.
+  // Opens the --base directory, normally as an older copy of the working directory. If the command
+  // has a single path that does not exist in the base, the base may instead be a copy of that
+  // directory, or of that file's directory. Also adds the base to the command's excludes, so that
+  // its files are not checked as current files.
   [[nodiscard]] static Result<BaseTree> open(CheckCommand& command);
-  // Like open(), but always matches the base with the command's first path, or with its directory
-  // if that path is a file.
+  // Like open(), but always treats the base as an older copy of the command's first path. If that
+  // path is a file, the base is a copy of the file's directory.
   [[nodiscard]] static BaseTree open_for_first_path(CheckCommand& command);
 
   // Changes into the base directory, and calls `visit` with a copy of the command whose paths are
@@ -29,11 +30,12 @@ class BaseTree {
   // Returns the path of `file` relative to the root directory of `side`.
   [[nodiscard]] std::string name_of(const std::string& file, Side side) const;
   [[nodiscard]] bool has(const std::string& name, Side side) const;
-  // Sets the callbacks through which `state` reads the files of `side`. They borrow this tree.
+  // Sets the callbacks through which `state` reads the old or the current files, depending on
+  // `side`. The callbacks point to this `BaseTree`, so it must outlive them.
   void attach(check::State& state, Side side) const;
 
-  // Returns the directory prefix that current file names have and the base's names lack. It may be
-  // empty.
+  // Returns the directory prefix that turns a file's name in the base into its current name. For
+  // example, "deploy/" if the base is a copy of ./deploy. The prefix may be empty.
   [[nodiscard]] const std::string& prefix() const { return prefix_; }
 
  private:

@@ -26,7 +26,8 @@
 namespace tempo_admission::app {
 namespace {
 
-// Any thread may call this, except with --fix, which prints and so needs the main thread.
+// Checks one group of files. Any thread may call this, except with --fix, which prints and so needs
+// the main thread.
 check::CheckRun check_group(const CheckCommand& command, const policy::Policy& policy,
                             const Inputs& inputs, const check::Group& group, GitIgnore& git) {
   std::vector<std::string> read_failures;
@@ -59,8 +60,9 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
                           const Inputs& inputs, const RunConsumer& consume, StateReader* state) {
   CheckCommand group_command = command;
   const check::Plan& plan = inputs.plan;
-  // Tempo and its declared tenants, or two installations that share a bucket, may be in different
-  // groups.
+  // Some checks need the results of several groups, so collect those in `parts`. For example, Tempo
+  // and its declared tenants may be in different groups, and so may two installations that share a
+  // bucket.
   std::vector<check::ResolvedInstallation> parts;
   for (const discovery::Installation& installation : plan.installations)
     if (installation.provisioning.is_used() && !command.plans_upgrade)

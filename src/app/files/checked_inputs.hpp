@@ -15,14 +15,15 @@ namespace tempo_admission::app {
 // The result of checking the addresses by which clients and ring members reach Tempo.
 struct CheckedLinks {
   check::CheckReport report;
-  // The number of files that the search counted as skipped, but that contain a Tempo's address.
+  // The number of files that are not Tempo's own, but contain the address of a Tempo installation.
+  // The directory search has counted these files as skipped.
   std::size_t client_files = 0;
 };
 
 using RunConsumer = std::function<void(check::CheckRun, const check::Group&)>;
 
-// Checks each group and passes its result to `consume`, in order and on the calling thread. If
-// `state` is not null, it collects the installations during the same pass.
+// Checks each group of files and passes its result to `consume`, in order and on the calling
+// thread. If `state` is not null, each result is also added to it, so the files are read only once.
 [[nodiscard]] CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& policy,
                                         const Inputs& inputs, const RunConsumer& consume,
                                         StateReader* state = nullptr);

@@ -25,7 +25,7 @@ namespace {
 using Names = std::span<const std::string>;
 
 // Matches a path against a glob pattern, component by component. On a mismatch, it is enough to
-// backtrack to the most recent "**" and let it consume one more component.
+// backtrack to the most recent "**" and let that wildcard consume one more component.
 bool matches_path_components(Names pattern, Names names) {
   std::optional<std::pair<Names, Names>> retry;
   while (!names.empty()) {

@@ -82,13 +82,14 @@ std::optional<fs::path> resolve_included_file(const fs::path& path, const fs::pa
   return std::nullopt;
 }
 
-// Returns whether a search of only these files would report anything.
+// Returns whether the files contain a Tempo installation, or a file that seems to belong to Tempo
+// but cannot be checked.
 bool contains_tempo(const std::vector<std::string>& files, const fs::path& root) {
   check::Planner planner("default");
   for (const std::string& file : files) {
     const NamedText text{file, read_utf8_file(file).value_or("")};
     const std::string path = real_path(file).lexically_relative(root);
-    // The empty word matches every file, so no file is filtered out.
+    // look_at() gets the search word "", which matches every file, so no file is filtered out.
     if (auto facts = check::look_at(text, path, discovery::Chosen::by_search, {""}))
       planner.add(*std::move(facts));
   }
@@ -119,8 +120,8 @@ class MissingBaseFinder {
         listed_files_.insert(normalize_path(file.name).native());
   }
 
-  // Returns the directories that the user must pass in addition to the kustomization's own. The
-  // result is empty if no base that contains Tempo is missing.
+  // Returns the directories of the kustomization's bases that contain Tempo but are not on the
+  // command line. The result does not include the kustomization's own directory.
   Paths missing_directories_of(const fs::path& kustomization) {
     Paths missing;
     for (const fs::path& path : paths_included_by(kustomization)) {

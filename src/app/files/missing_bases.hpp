@@ -10,9 +10,10 @@
 
 namespace tempo_admission::app {
 
-// Returns a gap for each kustomization with such a base. The gap lists the paths that the user
-// should pass. Outside a Git repository, the working directory counts as the repository, and any
-// base beyond it is assumed to contain Tempo.
+// Returns one `Gap` for each kustomization whose base contains Tempo but is outside the paths on
+// the command line. Its message lists the paths that the user should pass. Outside a Git
+// repository, files beyond the working directory are not read, and a base there is assumed to
+// contain Tempo.
 [[nodiscard]] std::vector<Gap> missing_bases(const CheckCommand& command,
                                              const FoundFiles& found_files);
 

@@ -17,15 +17,17 @@ namespace tempo_admission::app {
 struct ReadState {
   check::State state;
   std::vector<std::string> failures;  // one message for each unreadable file
-  std::vector<std::string> warnings;  // about unchecked input that belongs to no installation
+  // One message for each file that could not be checked and belongs to no installation.
+  std::vector<std::string> warnings;
 };
 
-// Collects the installation parts from each group of a plan, and joins them. Borrows the plan.
+// Assembles complete installations, whose files may be spread over several groups of a plan. The
+// plan must outlive this object.
 class StateReader {
  public:
   explicit StateReader(const check::Plan& plan);
 
-  // Moves the installation parts out of `run`, and records its failures.
+  // Takes the partial installations out of `run`, the result for `group`, and records its failures.
   void add(check::CheckRun& run, const check::Group& group);
   [[nodiscard]] ReadState finish(const policy::Policy& policy,
                                  const check::CheckOptions& options) &&;
@@ -36,7 +38,8 @@ class StateReader {
   ReadState result_;
 };
 
-// Resolves the files without checking them. Up to `threads` groups of files are read at a time.
+// Builds the installations from the input files, without applying any rule. Up to `threads` groups
+// of files are read at a time.
 [[nodiscard]] ReadState read_state(const policy::Policy& policy, const check::CheckOptions& options,
                                    const Inputs& inputs, std::size_t threads);
 

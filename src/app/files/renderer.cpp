@@ -41,7 +41,8 @@ namespace fs = std::filesystem;
 using discovery::ToolRun;
 using Arguments = std::vector<std::string>;
 
-// Staging directories have this prefix. Copying skips them, because TMPDIR may be inside a chart.
+// The name prefix of the temporary staging directories. A recursive copy skips such directories,
+// because TMPDIR may be inside the chart that is being copied.
 constexpr std::string_view stage_prefix = "tempo-admission-stage-";
 
 // Returns the commands that can run the tool, in the order in which they are tried.
@@ -62,8 +63,8 @@ std::string find_program(const std::string& name) {
   return {};
 }
 
-// Compose gets only PATH and HOME, because it would substitute any variable that a file refers to.
-// Helm runs with its plugins disabled.
+// Returns the environment variables for the tool. Compose gets only PATH and HOME, because it would
+// copy into its output any variable that a Compose file refers to. Helm's plugins are disabled.
 Arguments environment_for(Renderer renderer) {
   Arguments variables;
   for (char** entry = environ; *entry != nullptr; ++entry) {
@@ -100,7 +101,8 @@ void copy_to_stage(const fs::path& from, const fs::path& to) {
   }
 }
 
-// Runs the commands of one render, with a temporary staging directory and a shared deadline.
+// Runs the Helm, kustomize or Compose commands that render one installation. The commands share a
+// temporary staging directory and a deadline.
 class RenderJob {
  public:
   explicit RenderJob(std::chrono::milliseconds limit) : deadline_(Clock::now() + limit) {}
@@ -167,15 +169,16 @@ class RenderJob {
                           environment_for(run.renderer), run.input});
       output = child.read(std::chrono::ceil<std::chrono::milliseconds>(deadline_ - Clock::now()));
       errors_ += child.errors();
-      // Only Compose falls back to the next command: docker-compose may be version 1, which lacks a
-      // flag. The other tools would fail in the same way again.
+      // Only Compose tries the next command after a failure, because docker-compose may be version
+      // 1, which lacks a flag that `docker compose` has. The other tools would fail in the same way
+      // again.
       if (run.renderer != Renderer::compose || !child.has_failed()) break;
     }
     return output;
   }
 
-  // Retries a failed chart download in another way, or returns `first_failure` if there is none. As
-  // in Docker, a registry on localhost may use plain HTTP.
+  // Retries a failed chart download: with plain HTTP for a registry on localhost (as Docker
+  // allows), or with the user's stored credentials. Returns `first_failure` if neither could help.
   Result<std::string> retry_download(ToolRun retry, const Result<std::string>& first_failure) {
     Arguments& arguments = retry.arguments;
     const auto is_local = arguments.back().starts_with("oci://127.0.0.1:") ||
@@ -232,7 +235,8 @@ void print_errors(const discovery::Render& render, std::string_view errors) {
 
 std::vector<Result<check::RenderOutput>> run_renders(const CheckCommand& command,
                                                      std::span<const discovery::Render> renders) {
-  // More threads than jobs are started, so that a slow render does not block the later ones.
+  // Start more threads than jobs, and let a semaphore limit the running jobs. Results are consumed
+  // in order, so without spare threads one slow job would hold up the jobs after it.
   constexpr std::size_t extra_threads = 64;
   const std::size_t jobs =
       command.jobs > 0 ? command.jobs : std::max(1U, std::thread::hardware_concurrency());

@@ -10,9 +10,9 @@
 
 namespace tempo_admission::app {
 
-// Runs up to --jobs renders at a time, and returns a result for each. A failing tool's error output
-// may quote values, so it is printed to standard error and kept out of the results. Call this only
-// on the main thread.
+// Runs Helm, kustomize or Compose for each of `renders`, up to --jobs at a time, and returns one
+// result for each. A failing tool's error output may quote secret values, so it is printed to
+// standard error and kept out of the results. Call this only on the main thread.
 [[nodiscard]] std::vector<Result<check::RenderOutput>> run_renders(
     const CheckCommand& command, std::span<const discovery::Render> renders);
 

@@ -18,9 +18,9 @@
 namespace tempo_admission::app {
 namespace {
 
-// Returns whether the file holds a valid policy that differs from the built-in one. Loading alone
-// proves little: other charts have a `policy` value too, and an empty one loads as the built-in
-// policy.
+// Returns whether the file holds a valid policy that differs from the built-in one. The comparison
+// filters out the values files of unrelated charts: those may have an empty `policy` key, which
+// loads successfully as the built-in policy.
 bool is_custom_policy(const std::string& file) {
   PolicyChoice choice;
   choice.values = ValueFiles::left_out;

@@ -1,5 +1,5 @@
-// Finds policy files among the searched files. `check` does not apply them unless the user selects
-// one, so it points them out.
+// Finds policy files among the searched files, to tell the user that they are not in use. `check`
+// applies a policy file only if the user selects it.
 #pragma once
 
 #include <set>

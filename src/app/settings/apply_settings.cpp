@@ -67,8 +67,8 @@ std::vector<std::string> absolute_exclude_patterns(const fs::path& directory,
   return patterns;
 }
 
-// `directory` is the location of the settings file in the current tree, even if `file` is from the
-// base.
+// Applies `fail-on` and `exclude`, unless flags have set them. The exclude patterns are anchored at
+// `directory`, which is in the current tree even if `file` was read from --base.
 void apply_fail_on_and_excludes(const SettingsFile& file, const fs::path& directory,
                                 CheckCommand& command) {
   const GivenSettings& set_by_flags = command.settings.given;
@@ -127,8 +127,9 @@ Lines describe_settings_changes(const FoundSettings& before, const FoundSettings
   return changes;
 }
 
-// Returns the path in the current tree that corresponds to the base's settings file. Two repository
-// roots correspond even if the base lacks the searched directory.
+// Maps `file`, the settings file in --base, to the same location in the current tree. A file at the
+// root of the base's repository always maps to the root of the current repository, even if the base
+// lacks the directory that is being checked.
 fs::path map_to_current_tree(const fs::path& file, const SettingsSearchRange& base_range,
                              const SettingsSearchRange& current_range) {
   if (file.parent_path() == base_range.root && base_range.is_in_git() && current_range.is_in_git())
@@ -136,7 +137,9 @@ fs::path map_to_current_tree(const fs::path& file, const SettingsSearchRange& ba
   return (current_range.start / file.lexically_relative(base_range.start)).lexically_normal();
 }
 
-// Invalid settings in the base do not fail the run, because otherwise no change could fix them.
+// Applies `fail-on` and `exclude` from the settings file in --base, and records how the change
+// modifies the settings. An invalid file in the base does not fail the run, because otherwise the
+// change that fixes it could never pass.
 void apply_base_settings(const SettingsSearchRange& base_range,
                          const SettingsSearchRange& current_range, const FoundSettings& after,
                          CheckCommand& command) {
@@ -166,7 +169,9 @@ Result<SettingsSearchRange> find_base_search_range(CheckCommand command,
     return failure("--settings-base: " + in_quotes(command.settings.base) + " is not a directory");
   const fs::path top = deepest_common_directory(command.files);
   auto tree = open_base(command);
-  if (!tree && !is_comparing) {  // e.g. standard input has no base, but settings still apply
+  // The base's settings apply even to input that has no counterpart in the base, such as standard
+  // input. So retry with the directory that contains the input.
+  if (!tree && !is_comparing) {
     command.files = {top};
     tree = open_base(command);
   }

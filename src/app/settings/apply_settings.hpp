@@ -12,16 +12,18 @@
 
 namespace tempo_admission::app {
 
-// Opens the base directory of a command. The argument is a copy, so the callee may modify it.
+// Opens the --base directory, which holds the files from before a change. The callee receives a
+// copy of the command, and may modify it.
 using OpenBase = std::function<Result<BaseTree>(CheckCommand&)>;
 
-// If there is a base, `fail-on` and the excludes come from the base's settings, so that a change
-// cannot relax the check that it must pass. Warns about settings files that are not used. On
-// failure, returns one line for each error.
+// Applies .tempo-admission.yaml to `command`, and warns about settings files that are not used.
+// With a base directory, `fail-on` and `exclude` come from the settings file in the base, so that a
+// change cannot relax the check that it must pass. On failure, returns one line for each error.
 [[nodiscard]] Result<void, Lines> apply_settings(CheckCommand& command, const OpenBase& open_base);
 
-// Returns the command with the base's excludes and Tempo version. If the base were checked against
-// a changed version, errors caused by that change would look like existing findings.
+// Returns the command for checking the files in --base, with the excludes and the Tempo version
+// from the base's own settings. With the new Tempo version, the base would also have the errors
+// that a version change causes, and they would be mistaken for old errors.
 [[nodiscard]] CheckCommand with_settings_of_base(CheckCommand command);
 
 // Loads the command's policy for the base's Tempo version. Returns nullopt if the version has not

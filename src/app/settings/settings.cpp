@@ -25,7 +25,8 @@
 namespace tempo_admission::app {
 namespace {
 
-// These limits bound the work, because every searched file is matched against every pattern.
+// Maximum sizes of a setting. They bound the work of `exclude`, because every searched file is
+// matched against every pattern.
 constexpr std::size_t max_setting_items = 256;
 constexpr std::size_t max_setting_bytes = 1'024;
 

@@ -18,7 +18,8 @@ namespace tempo_admission::app {
 inline constexpr std::string_view settings_file_name = ".tempo-admission.yaml";
 inline constexpr std::size_t settings_limit_bytes = 64U << 10;
 
-// The settings may come from an untrusted pull request, so none may run a program or write a file.
+// The settings may come from an untrusted pull request, so no setting may run a program or write a
+// file.
 struct Settings {
   std::string policy;  // "preset:NAME" or a path, as written; empty: not set
   Position policy_position;

@@ -28,10 +28,11 @@ struct SettingsSearchRange {
 // range is only `top`.
 [[nodiscard]] SettingsSearchRange search_range_from(const std::filesystem::path& top);
 
-// Returns the search range in `base`, an older copy of the tree in which `top` is at
-// `relative_path`. The range extends above `base` only through directories whose names match those
-// in the current tree, so it never reaches the current settings. If the current files are outside
-// Git, the range is only its start directory.
+// Returns the directories to search for settings in `base`, an older copy of the current tree. The
+// search starts at `base`/`relative_path`, the counterpart of the current directory `top`. It
+// continues above `base` only while the directory names match those in the current tree, so that it
+// never finds the current settings file. If `top` is outside Git, only the start directory is
+// searched.
 [[nodiscard]] SettingsSearchRange search_range_in_base(const std::filesystem::path& top,
                                                        const std::filesystem::path& base,
                                                        const std::filesystem::path& relative_path);

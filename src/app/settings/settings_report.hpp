@@ -12,9 +12,9 @@ namespace tempo_admission::app {
 // base has a settings file.
 [[nodiscard]] nlohmann::ordered_json settings_as_json(const SettingsUse& use);
 
-// Inserts the notes about the settings, if there are any, into `start`, the first chunk of a
-// report. For JUnit and HTML, `start` must be the whole report. Code Quality reports are returned
-// unchanged, because that format has no field for the notes.
+// Adds to a report the notes on which settings file is used and how it has changed. `start` is the
+// first chunk of the report; for JUnit and HTML, it must be the whole report. GitLab's Code Quality
+// format has no field for such notes, so it is returned unchanged.
 [[nodiscard]] std::string with_settings(std::string start, const CheckCommand& command);
 
 // Prints the notes about the settings to standard error, for when the report cannot contain them.

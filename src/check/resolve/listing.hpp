@@ -14,18 +14,18 @@ namespace tempo_admission::check {
 [[nodiscard]] const discovery::WorkloadContainer* find_unpinned_container(
     const discovery::Installation& installation);
 
-// Returns whether the result is about one of the installation's files. This is always true for a
-// Helm release, which owns every result that is checked together with it.
+// Returns whether the result is about one of the installation's files. For a Helm release this is
+// always true, because a release is checked together with only its own files.
 [[nodiscard]] bool installation_reads_file(const discovery::Installation& installation,
                                            const CheckResult& result);
 
-// Assigns each result to the installation that reads its file. A result for a Service goes to the
-// nearest installation.
+// Assigns each result to the installation that reads its file. No installation reads a Service, so
+// its result is assigned to the installation that is closest to it in the directory tree.
 void assign_results_to_installations(std::span<const discovery::Installation* const> installations,
                                      CheckReport& report);
 
-// Adds the installation to the report, and lists each gap as not checked. `namespace_name` is used
-// if the installation has no namespace.
+// Adds the installation to the report, and lists each of `gaps` (inputs that could not be read) as
+// not checked. `namespace_name` is used if the installation has no namespace.
 void add_installation_to_report(const discovery::Installation& installation,
                                 std::span<const Gap> gaps, const std::string& namespace_name,
                                 CheckReport& report);

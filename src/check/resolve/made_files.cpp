@@ -29,8 +29,8 @@ namespace {
 using helm::TenantFile;
 using policy::TextFormat;
 
-// `renderings` are alternatives for one file, one for each possible chart version. The last one
-// carries the diagnostics about the values.
+// Builds the check target for one generated file. `renderings` has that file once for each chart
+// version that may be installed. The last one carries the diagnostics about the values.
 Subject make_rendered_subject(std::span<const TenantFile> renderings, const CheckOptions& options) {
   const TenantFile& file = renderings.back();
   return {
@@ -56,7 +56,8 @@ policy::Setup build_tenants_setup(const TenantFile& file, const helm::TenantFile
   return setup;
 }
 
-// The check of tempo.yaml needs the overrides to decide whether any tenant gets its retention.
+// Returns the overrides files that Tempo will read. The check of tempo.yaml needs them to decide
+// whether the default retention applies to any tenant.
 std::vector<policy::Text> collect_overrides_texts(const helm::TenantFiles& generated) {
   std::vector<policy::Text> texts;
   for (const TenantFile& file : generated.files)
@@ -73,15 +74,17 @@ void set_overrides_object(const helm::TenantFiles& generated, policy::Setup& set
       setup.overrides_object = tenants.object;
 }
 
-// Variables count as expanded if any component has -config.expand-env. The other components often
-// lack the flag only because they do not use the fields that contain variables.
+// Describes how Tempo runs with this tempo.yaml. Variables count as expanded if any component has
+// -config.expand-env, because users often omit the flag for components that do not use the fields
+// with variables.
 policy::Setup build_config_setup(const TenantFile& file, const helm::TenantFiles& generated) {
   policy::Setup setup{.likely_expand_env = false};
   if (file.tempo.some_expand_env) setup.expand_env = true;
-  // A tempo.yaml that the user wrote in full does not reveal the chart, so its targets are unknown.
+  // Set the -target values, unless the chart is unknown and the user wrote the whole tempo.yaml.
+  // Such values do not reveal which chart runs the file.
   if (!file.is_written || !file.chart.empty()) setup.targets = file.tempo.targets;
-  // If the chart is not specified, these values may be one of several files, and another file may
-  // set the flags.
+  // Trust the containers' flags only if the chart version is specified. Otherwise these values may
+  // be one of several files, and another file may set the flags.
   if (file.is_exact && !file.chart.empty()) setup.containers = file.tempo.containers;
   if (std::ranges::all_of(generated.files, &TenantFile::is_empty) &&
       (file.is_exact || file.is_whole))
@@ -145,8 +148,9 @@ class GeneratedInputBuilder {
     subject.refusals.push_back(*std::move(error));
   }
 
-  // A tempo.yaml that the values do not change is listed only if there are no tenant files and no
-  // gaps to list instead.
+  // Returns whether to list this tempo.yaml in the report even if it has no findings. A file that
+  // holds only chart defaults is listed only if the release has nothing else to show: no file with
+  // tenants and no unreadable input.
   [[nodiscard]] bool is_worth_listing(const TenantFile& config) const {
     if (config.kind != TenantFile::Kind::config) return false;
     return config.origin || config.is_written || (generated_.files.empty() && group_.gaps.empty());

@@ -1,4 +1,4 @@
-// Builds the subjects and setups for the files that a chart or tempo-operator generates.
+// Turns the files that a chart or tempo-operator generates into inputs for the check.
 #pragma once
 
 #include <string>
@@ -13,18 +13,18 @@ namespace tempo_admission::check {
 
 [[nodiscard]] policy::TextFormat text_format_of(const helm::TenantFile& file);
 
-// Returns the Tempo version that the chart installs, for use as the version label of the file's
-// ConfigMap. Returns "" if the chart version is unknown, or if the image tag is a version, because
-// the tag takes precedence.
+// Returns the Tempo version that the chart installs by default, to use as the version label of the
+// file's ConfigMap. Returns "" if the chart version is unknown. Also returns "" if the image tag is
+// a version number, because the tag then determines Tempo's version.
 [[nodiscard]] std::string effective_version_label(const helm::TenantFile& file);
 
-// Adds one input to `group` for each generated file. The group borrows `generated` from then on.
+// Adds one input to `group` for each generated file. The group keeps a pointer to `generated`.
 void add_chart_generated_files(const helm::TenantFiles& generated, const policy::Policy& policy,
                                const CheckOptions& options, ResolvedInputs& resolved,
                                InputGroup& group);
 
-// Adds only the diagnostics about how Helm changes or ignores the values. This is for a release
-// whose real output is checked (--render), because that output cannot show these problems.
+// Adds only the diagnostics about values that Helm changes or ignores, and not the generated files.
+// This is for --render, which checks Helm's real output, where such problems are not visible.
 void add_helm_value_diagnostics(const helm::TenantFiles& generated, const CheckOptions& options,
                                 ResolvedInputs& resolved, InputGroup& group);
 

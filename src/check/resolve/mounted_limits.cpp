@@ -47,8 +47,9 @@ std::vector<RenderedLimits> extract_rendered_limits(std::span<RenderedRelease> r
   return all_limits;
 }
 
-// Marks the overrides file of Tempo's own chart as replaced by the mounted limits. The file is
-// kept, because the chart still renders it, and pods read it until they restart.
+// Marks the overrides file of Tempo's own chart as replaced by the mounted file from tempo-tenants.
+// The replaced file is kept, because the chart still renders it, and pods read it until they
+// restart.
 void mark_chart_overrides_replaced(const discovery::MountedLimits& mounted,
                                    helm::TenantFiles& generated) {
   for (TenantFile& file : generated.files) {
@@ -63,8 +64,8 @@ void mark_chart_overrides_replaced(const discovery::MountedLimits& mounted,
   }
 }
 
-// Adds the limits to the release that reads them. That release inherits the gaps and the secrecy of
-// the values that the limits come from.
+// Adds the overrides file from tempo-tenants to `reader`, the Tempo release that mounts it. If the
+// values of tempo-tenants are incomplete or secret, those of `reader` then count as such too.
 void add_limits_to_release(const RenderedLimits& limits, const std::string& path,
                            RenderedRelease& reader) {
   const TenantFile& config = reader.generated->configs.back().back();
@@ -81,7 +82,8 @@ void add_limits_to_release(const RenderedLimits& limits, const std::string& path
                            limits_group.gaps.end());
   reader_group.is_secret |= limits_group.is_secret;
   if (!reader_group.lines || !limits_group.lines) return;
-  // Only the reading release decides whether these lines may be edited.
+  // Move the source lines of the tenants' limits to the reader's group, so that only the Tempo
+  // release decides whether --fix may edit them.
   reader_group.lines->insert(limits.lines.begin(), limits.lines.end());
   for (const auto& line : limits.lines) limits_group.lines->erase(line);
 }

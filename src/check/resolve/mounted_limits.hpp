@@ -1,6 +1,6 @@
-// A release of tempo-tenants renders tenant limits into a ConfigMap. This makes those limits the
-// overrides file of each Tempo installation whose tempo.yaml points to them. Discovery has already
-// worked out the mounts.
+// Connects the tempo-tenants chart with Tempo. That chart renders the tenants' limits into a
+// ConfigMap. If a Tempo installation mounts the ConfigMap and its tempo.yaml points to it, the
+// ConfigMap becomes the installation's overrides file. Discovery has already found the mounts.
 #pragma once
 
 #include <span>
@@ -15,8 +15,8 @@ struct RenderedRelease {
   helm::TenantFiles* generated = nullptr;
 };
 
-// Limits that no installation reads stay with the release that renders them. `source` holds the
-// values of all releases.
+// Moves each overrides file that tempo-tenants renders to the Tempo releases that read it. A file
+// that no release reads stays with tempo-tenants. `source` holds the values of all releases.
 void move_limits_to_mounting_releases(std::span<RenderedRelease> releases,
                                       const SourceText& source);
 

@@ -62,8 +62,8 @@ bool is_read_by(const Installation& installation, const UnassignedFile& text,
   });
 }
 
-// Returns false for a replaced file, and for the empty file that results when the chart ignores the
-// key that holds the tenants.
+// Returns whether Tempo will read the generated file. It does not if a mounted file replaces it, or
+// if the file is empty only because the chart ignores the values key that holds the tenants.
 bool reaches_tempo(const TenantFile& file) {
   return !file.is_replaced && (!file.is_empty || file.origin);
 }
@@ -113,8 +113,8 @@ class PartCollector {
     part.add(std::move(text.text), std::move(text.source));
   }
 
-  // Adds a part for each installation that reads the file. If no container is known to read it, the
-  // part goes to `standalone`.
+  // Adds the file to each installation that reads it. If no container is known to read the file, it
+  // is added to `standalone`, a placeholder installation.
   void assign_to_installations(const UnassignedFile& text, const Installation& standalone,
                                const InputGroup& group) {
     if (group.installations.empty() || text.text.format == TextFormat::declared_tenants)
@@ -161,8 +161,8 @@ class PartCollector {
     }
   }
 
-  // If positions in the file cannot be mapped to the manifest, they are reported under the name
-  // "MANIFEST/KEY".
+  // Wraps the file that a ConfigMap holds under `key`. If positions in that file cannot be mapped
+  // to lines of the manifest, findings use the file name "MANIFEST/KEY".
   static UnassignedFile make_embedded_file(const CheckInput& input, policy::Text text,
                                            const std::string& key, policy::Setup setup) {
     const Subject& subject = *input.subject;

@@ -1,5 +1,5 @@
-// Extracts installation parts from the resolved files, so that join_parts() can assemble complete
-// installations.
+// Pairs each of Tempo's files with the installation that reads it. Such a pair is a "part";
+// join_parts() later merges the parts into complete installations.
 #pragma once
 
 #include <string>
@@ -12,7 +12,8 @@
 
 namespace tempo_admission::check {
 
-// Each returned part holds at most one file, and owns all of its data.
+// Returns partial installations for join_parts() to merge. Each holds at most one of Tempo's files,
+// and stays valid after `resolved` is destroyed.
 [[nodiscard]] std::vector<ResolvedInstallation> collect_installation_parts(
     const policy::Policy& policy, const ResolvedInputs& resolved);
 

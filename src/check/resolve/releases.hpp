@@ -22,8 +22,9 @@ struct ReleaseFile {
 
 using ReleaseName = std::pair<std::string, std::string>;  // the namespace and the instance label
 
-// Returns the files of this format that rules check, at most one for each ConfigMap. The result is
-// empty if there is only one batch.
+// Groups the files of this format by Helm release. Only files that a rule checks are included, at
+// most one for each ConfigMap. With a single batch there is nothing to compare, so the result is
+// empty.
 [[nodiscard]] std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
     const policy::Policy& policy, policy::TextFormat format, const std::vector<Batch>& batches);
 

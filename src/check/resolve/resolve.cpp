@@ -29,8 +29,9 @@ namespace {
 
 using policy::TextFormat;
 
-// Detects a manifest passed as one of Tempo's own files. They often have the same file name, and
-// every key of the manifest would be reported as an error.
+// Detects a Kubernetes manifest that the user passed as a tempo.yaml or overrides file. The mistake
+// is easy, because the file names are often the same. Without this test, every key of the manifest
+// would be reported as an error.
 bool is_manifest(const std::string& text) {
   const std::string lines = '\n' + text;
   return lines.find("\napiVersion:") != lines.npos && lines.find("\nkind:") != lines.npos;
@@ -56,7 +57,8 @@ class Resolver {
     }
   }
 
-  // For discovered installations, encrypted values files are already recorded as gaps.
+  // Adds Helm values files. Encrypted files are reported here only if the user listed the files.
+  // After a directory search, the installations have already recorded them as unreadable.
   void add_values(std::vector<NamedText> texts) {
     if (options_.installations.empty()) skip_encrypted_files("values", texts);
     if (!texts.empty() || !options_.installations.empty())
@@ -79,7 +81,8 @@ class Resolver {
       run_.report.missed_rules = policy::explain_unmatched_user_rules(policy_, *request);
   }
 
-  // If several installations read a subject, only its first input is reported.
+  // Reports the contents of one object that no rule will check. An object that several
+  // installations read has one input for each, and is reported only for the first.
   void report_unjudged_parts(const SourceText& source, CheckInput& input) {
     if (!input.subject->is_object()) return;
     UnjudgedParts unjudged = find_unjudged_parts(policy_, input, options_.tempo, reader_);
@@ -107,7 +110,7 @@ class Resolver {
                                    options_.is_search ? Strays::skipped : Strays::refused);
     if (!subjects) return run_.failures.push_back(describe(source.file, subjects.error()));
     ++run_.report.files;
-    // This is not a finding, because other files may have objects.
+    // A file without objects gets only a note, not a finding, because other files may have objects.
     if (subjects->empty()) run_.notes.push_back(source.file + ": has no Kubernetes object");
     for (Subject& subject : *subjects) add_batch(Batch::Kind::object, source, std::move(subject));
     if (mentions_operator(has_utf16_mark(source.text) ? as_utf8(source.text).value_or("")
@@ -119,14 +122,15 @@ class Resolver {
     const LooseFile file = make_loose_file(policy_, format, source.text);
     ++run_.report.files;
     const bool is_config = format == TextFormat::config;
-    // This is not a finding, because the tenants need not be stored in a ConfigMap.
+    // An oversized file gets only a note, not a finding, because it may be deployed without a
+    // ConfigMap.
     if (!is_config && refuse_size(source.text.size(), {}))
       run_.notes.push_back(source.file + ": larger than 1 MiB; a ConfigMap holds it only gzipped");
     Subject subject{.asked = file,
                     .written = Written::file,
                     .name = std::string(to_string(format)),
                     .namespace_name = options_.namespace_name,
-                    .origins = {{file.key, yaml::TextOrigin()}}};  // positions map one to one
+                    .origins = {{file.key, yaml::TextOrigin()}}};  // positions need no translation
     Batch& batch = add_batch(is_config ? Batch::Kind::config : Batch::Kind::object, source,
                              std::move(subject));
     for (InputGroup& group : batch.groups) set_holder_of_file(file, group.inputs.front());
@@ -137,8 +141,8 @@ class Resolver {
     if (holder.is == policy::Holder::Is::object) holder.is = policy::Holder::Is::file;
     holder.keys = {{file.format, file.key}};
     holder.has_namespace = !input.namespace_name.empty() || options_.has_explicit_namespace();
-    // If no reader of this tempo.yaml is known, assume that its variables are not expanded, so that
-    // they are reported.
+    // If no container is known to read this tempo.yaml, assume that -config.expand-env is off, so
+    // that any ${VAR} in the file is reported.
     if (file.format == TextFormat::config && !input.setup.likely_expand_env)
       input.setup.likely_expand_env = false;
   }
@@ -150,8 +154,8 @@ class Resolver {
         Batch{.kind = kind, .source = &source, .groups = setups_.input_groups_for(stored_subject)});
   }
 
-  // Removes the files that SOPS encrypted from `texts`, and reports them as not checked under
-  // `name`. Their keys are readable, but their values are not.
+  // Removes the files that SOPS encrypted from `texts`, because only their keys are readable.
+  // Reports each as not checked, with `name` as its object name.
   void skip_encrypted_files(const std::string& name, std::vector<NamedText>& texts) {
     std::erase_if(texts, [&](const NamedText& file) {
       if (!is_encrypted(file.text)) return false;

@@ -42,26 +42,29 @@ struct SourceText {
   const std::string text;
   const LineIndex lines{text};
   const std::optional<JoinedFiles> parts;
-  std::set<std::string> protected_files;  // parts that are never quoted or edited
+  // The files in `parts` that are never quoted in a report or edited, such as encrypted files.
+  std::set<std::string> protected_files;
 };
 
-// An object or a file, with the setup of one Tempo installation that reads it.
+// An object or a file to check, with the image, flags and other files of one Tempo installation
+// that reads it.
 struct CheckInput {
   const Subject* subject = nullptr;
   policy::Setup setup = {};
   policy::Holder holder = {};
   std::string namespace_name = {};  // set by a deployment tool; if empty, the object's own applies
-  // The smaller setup that the webhook will see for this input. It is nullopt if the webhook knows
-  // as much as `setup`, or will not review the input.
+  // The subset of `setup` that the webhook will know when it reviews this input. It is nullopt if
+  // the webhook will know all of `setup`, or will not review the input.
   std::optional<policy::Setup> seen_by_webhook = {};
   std::set<std::string> replaced = {};  // data keys whose contents an overlay replaces
-  bool is_encrypted = false;            // SOPS has encrypted a part that rules would read
+  bool is_encrypted = false;            // SOPS has encrypted values that rules would read
 };
 
-// Installations that read the same files with the same setup, so those files are checked only once.
+// Installations that read the same files with the same image and flags. They form a group so that
+// those files are checked only once.
 struct InputGroup {
-  // There are several only if none has gaps, and none if no installation is known to read the
-  // inputs.
+  // The installations that read `inputs`; empty if none is known. An installation with `gaps`
+  // (inputs that could not be read) is always alone in its group.
   std::vector<const discovery::Installation*> installations = {};
   std::vector<CheckInput> inputs = {};
   std::vector<Gap> gaps = {};
@@ -71,13 +74,14 @@ struct InputGroup {
   std::optional<std::set<std::pair<std::string, std::uint32_t>>> lines = {};
 };
 
-// The groups that check the same source lines. Equal findings in a batch are reported once.
+// All groups that check the same lines of the user's files. If several groups of a batch produce
+// the same finding, it is reported once.
 struct Batch {
   enum class Kind : std::uint8_t {
     object,    // an object or overrides file: one result, however many installations read it
-    config,    // a tempo.yaml: one result for each distinct setup
+    config,    // a tempo.yaml: one result for each distinct `Setup` that reads it
     values,    // Helm values: one result for each generated file
-    resources  // operator resources: like `values`; each object also gets an `object` batch
+    resources  // tempo-operator resources: like `values`; each also has an `object` batch
   };
 
   Kind kind = Kind::object;
@@ -88,7 +92,7 @@ struct Batch {
   [[nodiscard]] const Subject& subject() const { return *groups.front().inputs.front().subject; }
 };
 
-// Owns the parsed values, from which the rendered files borrow.
+// Owns the parsed Helm values and the files generated from them, which point into those values.
 struct ParsedValues {
   discovery::Documents documents;
   discovery::ValuesSurvey survey;
@@ -96,8 +100,9 @@ struct ParsedValues {
   std::deque<helm::TenantFiles> generated;
 };
 
-// Borrows the installations in the `CheckOptions`. Moving it keeps the internal pointers valid,
-// because moving a deque does not relocate its elements.
+// Everything that is to be checked. It points to the installations in the `CheckOptions`, which
+// must outlive it. Moving it keeps the internal pointers valid, because moving a deque does not
+// relocate its elements.
 struct ResolvedInputs {
   ResolvedInputs() = default;
   ResolvedInputs(ResolvedInputs&&) noexcept(false) = default;  // Moving a deque may allocate.

@@ -33,7 +33,8 @@ kube::PlannedObject planned_object_of(const discovery::TempoFile& file) {
           .may_have_more_labels = file.object.empty()};
 }
 
-// Returns the part of the setup that all containers of the installation share.
+// Returns the facts that apply to all containers of the installation, such as its files and its
+// Tempo version. setups_of() adds the flags that differ between containers.
 policy::Setup common_setup(const Installation& installation) {
   policy::Setup setup{.image_tag = installation.tempo_version, .gaps = installation.gaps};
   if (!installation.config.empty()) {
@@ -53,8 +54,8 @@ policy::Setup common_setup(const Installation& installation) {
   return setup;
 }
 
-// Returns the installation's distinct setups. Containers that differ only in the value of -target
-// share one.
+// Returns one `Setup` for each group of containers that read tempo.yaml in the same way. Containers
+// are grouped by -config.expand-env, and by whether their -target is known.
 std::vector<policy::Setup> setups_of(const Installation& installation) {
   const policy::Setup common = common_setup(installation);
   if (installation.readers.empty()) return {common};
@@ -90,9 +91,9 @@ void record_file_use(const discovery::TempoFile& file, InputGroup& group) {
     input.holder.keys[format] = file.key;
 }
 
-// Resets the input for an object that no known container reads. As in the webhook, only the
-// policy's selectors and the object's labels then apply. The contents of Tempo's files and the
-// namespace are kept.
+// Discards the container settings of an object that no known container reads. The object is then
+// checked as in the webhook, by the policy's selectors and its own labels. The contents of Tempo's
+// files and the namespace are kept.
 void clear_container_setup(InputGroup& group) {
   CheckInput& input = group.inputs.front();
   group.gaps.clear();

@@ -1,5 +1,5 @@
-// Indexes the setups with which installations read each file or object. Discovery has already
-// worked out which installation reads which file.
+// Looks up, for a file or object, the `Setup` (image, flags and volumes) of each Tempo installation
+// that reads it. Discovery has already worked out which installation reads which file.
 #pragma once
 
 #include <map>
@@ -24,9 +24,9 @@ class SetupIndex {
   // Borrows the installations in `options`.
   explicit SetupIndex(const CheckOptions& options);
 
-  // Returns one group for each distinct setup that reads `subject`, with the nearest installation
-  // first. Each group has one input. If no installation reads the subject, returns one group with
-  // an empty setup.
+  // Returns one group for each distinct `Setup` with which installations read `subject`. The group
+  // whose installation is closest in the directory tree comes first. Each group has one input. If
+  // no installation reads the subject, returns one group with an empty `Setup`.
   [[nodiscard]] std::vector<InputGroup> input_groups_for(const Subject& subject) const;
 
  private:

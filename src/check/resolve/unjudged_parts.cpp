@@ -76,7 +76,7 @@ std::string format_rule_suggestion(const policy::Policy& policy,
   return rule ? rule->advice + ":\n" + rule->item : "";
 }
 
-// A cheap test that avoids parsing most objects.
+// Returns false for objects that cannot have anything to report, so that most need not be parsed.
 bool may_have_unjudged_parts(const Subject& subject) {
   const auto* creation = std::get_if<Creation>(&subject.asked);
   return creation == nullptr || is_one_of(creation->kind, {"ConfigMap", "Secret", "Service"}) ||
@@ -94,7 +94,7 @@ UnjudgedParts find_unjudged_parts(const policy::Policy& policy, const CheckInput
   const Subject& subject = *input.subject;
   if (!may_have_unjudged_parts(subject)) return {};
   auto request = reader.read(subject);
-  if (!request) return {};  // the judge step reports the error
+  if (!request) return {};  // the error is reported later, when the object is checked
   if (!input.namespace_name.empty()) request->namespace_name = input.namespace_name;
   const policy::Question question{.request = *request, .holder = input.holder, .terms = terms};
   if (has_encrypted_value(request->object.json()))

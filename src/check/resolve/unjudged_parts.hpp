@@ -16,11 +16,12 @@ namespace tempo_admission::check {
 
 struct UnjudgedParts {
   std::vector<NotJudgedObject> parts;  // the caller fills in `file`
-  bool is_encrypted = false;  // SOPS has encrypted a part that rules would read, so no rule runs
+  bool is_encrypted = false;  // SOPS has encrypted values that rules would read, so no rule runs
   std::optional<UnselectedService> unselected = {};  // the caller fills in `file`
 };
 
-// The input's subject must be an object or an AdmissionReview.
+// Finds the data keys, or the whole object, that seem to belong to Tempo but that no rule will
+// check. `input.subject` must be a Kubernetes object or an AdmissionReview.
 [[nodiscard]] UnjudgedParts find_unjudged_parts(const policy::Policy& policy,
                                                 const CheckInput& input, const policy::Terms& terms,
                                                 RequestReader& reader);

@@ -88,8 +88,8 @@ void record_value_lines(const yaml::Value& value, const discovery::Documents& do
   }
 }
 
-// Removes the scalar that a Helm parameter overrides. The parameter's value is unknown, but the
-// value in the file no longer applies.
+// If `gap` records a Helm parameter (as in --set) whose value is unknown, removes the scalar that
+// the parameter overrides, because the value in the file no longer applies.
 void remove_overridden_value(const Gap& gap, const std::string& subchart, yaml::Value& values) {
   if (gap.kind != GapKind::values || gap.only_value.empty()) return;
   const std::string path = subchart.empty() ? gap.only_value : subchart + '.' + gap.only_value;
@@ -141,7 +141,8 @@ class ValuesResolver {
   }
 
  private:
-  // Returns false if the user listed the values files. The releases are then read from those files.
+  // Returns true if a directory search found the releases, and false if the user listed values
+  // files on the command line.
   [[nodiscard]] bool are_releases_discovered() const { return !options_.installations.empty(); }
   [[nodiscard]] std::vector<const Installation*> find_releases();
   [[nodiscard]] std::vector<const yaml::Value*> find_operator_resources();
@@ -211,8 +212,8 @@ helm::Settings ValuesResolver::build_helm_settings(const Installation& installat
                           .field_takes = tempo_field_accepts,
                           .is_search = options_.is_search,
                           .image_tag = installation.tempo_version};
-  // Without --values, --chart applies only to files that may be values for a Tempo chart. A tenant
-  // declaration is not such a file.
+  // In a directory search, --chart applies only to files that may be values for a Tempo chart. So
+  // it is ignored for a file that declares tenants for the tempo-tenants chart.
   const bool is_declaration = helm::has_short_form(values) && helm::has_form_of_declaration(values);
   if (is_declaration && are_releases_discovered()) settings.chart = {};
   if (options_.tempo.upgraded_from && options_.tempo.version)
@@ -230,7 +231,7 @@ void ValuesResolver::apply_chart(const Installation& installation, bool shares_f
   std::ranges::copy(merged.gaps, std::back_inserter(group.gaps));
   if (!merged.is_enabled && group.gaps.empty()) return;
   helm::ReleaseValues& values = parsed_.merged.emplace_back(std::move(merged.values));
-  // A values file that nothing refers to may be only one of several layers.
+  // A values file that no release refers to may be only one of several that Helm merges.
   const bool may_be_a_layer = options_.is_search && installation.tool == discovery::Tool::values;
   const auto is_about_file = [](const Gap& gap) { return gap.kind == GapKind::file; };
   values.release.is_complete = std::ranges::all_of(group.gaps, is_about_file) && !may_be_a_layer;
@@ -338,13 +339,16 @@ void ValuesResolver::report_unread_value(const helm::UnreadValue& value, const I
                                     .written = Written::part_of_file});
 }
 
-// Discovered releases get no notes, because the list of installations already shows their gaps.
+// Adds notes about the chart version that was assumed for values files on the command line.
+// Releases from a directory search need no notes, because the report's list of installations
+// already shows what is unknown about them.
 void ValuesResolver::add_chart_version_notes(const helm::TenantFiles& generated) {
   if (are_releases_discovered()) return;
   for (const std::string& charts : generated.assumed)
     add_message_once("read as values of " + charts + "; name another version with --chart",
                      run_.notes);
-  // If the chart version is known, the result for its tempo.yaml makes the note unnecessary.
+  // The note "nothing to judge" is dropped if anything was checked. If the chart version is known,
+  // at least the generated tempo.yaml was.
   const bool knows_release = !generated.configs.empty() && !generated.newest_config().chart.empty();
   if (!generated.files.empty() || !generated.objects.empty() || knows_release)
     empty_input_note_.clear();
@@ -375,15 +379,17 @@ void ValuesResolver::report_assumed_tempo_version(const helm::TenantFiles& gener
                    run_.notes);
 }
 
-// This is always false with --values, where a note reports the guess instead.
+// Returns whether the chart of a release from a directory search was guessed from the keys in its
+// values. With --values this is always false, because a note reports the guess instead.
 bool ValuesResolver::is_chart_guessed(const Installation& installation,
                                       const helm::TenantFiles& generated) const {
   return are_releases_discovered() && !generated.configs.empty() && options_.chart.name.empty() &&
          !helm::is_in_table(installation.chart.name);
 }
 
-// Grafana's repository keeps each chart in charts/NAME. Such a path identifies the chart more
-// reliably than the keys in the values do, where one stray key can change the guess.
+// Returns the chart name to suggest to the user. A chart directory such as charts/tempo, as in
+// Grafana's repository, is the best evidence. Otherwise the chart is guessed from the keys in the
+// values, where one stray key can change the guess.
 std::string chart_to_suggest(const Installation& installation, const helm::TenantFiles& generated) {
   constexpr std::string_view folder = "charts/";
   const std::string path = installation.release ? installation.release->chart_directory : "";
@@ -392,8 +398,8 @@ std::string chart_to_suggest(const Installation& installation, const helm::Tenan
   return std::string(generated.configs.front().back().tempo.chart);
 }
 
-// Lists the release in the report, with its gaps and the Tempo version that follows from its chart
-// and values.
+// Adds the release to the report's list of installations, with the reasons why it is only partly
+// checked, and with the Tempo version that follows from its chart and values.
 void ValuesResolver::list_in_report(const InputGroup& group, const helm::TenantFiles& generated) {
   CheckReport& report = run_.report;
   std::vector<Gap> gaps = group.gaps;
