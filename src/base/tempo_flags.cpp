@@ -31,8 +31,8 @@ bool has_variable_or_template(std::string_view word) {
   return std::ranges::any_of(word, [](char c) { return c == '$' || c == '{'; });
 }
 
-// Parses the flag in the first word. An unknown flag may be a boolean flag of a newer release, so
-// it does not consume a following flag as its value.
+// Parses the flag in the first word, with its value. An unknown flag may be a boolean flag from a
+// future Tempo release, so it does not consume a following flag as its value.
 PassedFlag parse_leading_flag(std::span<const std::string> words) {
   const std::string_view word = words.front();
   const std::string_view name = go_flag_name(word);
@@ -46,14 +46,16 @@ PassedFlag parse_leading_flag(std::span<const std::string> words) {
   return {.name = name, .value = words[1], .value_from = ValueFrom::next_argument};
 }
 
-// Returns how the rest of the command line is parsed when Go expects a flag and finds `word`.
+// Decides whether Go keeps parsing flags when it expects a flag and finds `word`. A non-flag stops
+// the parsing, and a variable makes the rest uncertain.
 Parsing parsing_state_at(std::string_view word) {
   const std::string_view name = go_flag_name(word);
   if (has_variable_or_template(name.empty() ? word : name)) return Parsing::presumed;
   return name.empty() ? Parsing::after_stray_word : Parsing::parsed;
 }
 
-// Removes the program, if the words start with one, and returns how the rest is parsed.
+// Removes the program name from the start of `words`, if there is one. Returns `presumed` if the
+// program is not Tempo, because a wrapper may not pass the flags on.
 Parsing skip_program(std::span<const std::string>& words) {
   if (words.empty() || words.front().starts_with('-')) return Parsing::parsed;
   const bool is_tempo = ('/' + words.front()).ends_with("/tempo");

@@ -17,7 +17,8 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// A tempo.yaml key that Loki and Mimir lack. With an empty `key`, the top-level `block` suffices.
+// A key that identifies a tempo.yaml, because Loki and Mimir lack it. It is `key` inside the
+// top-level `block`, or just `block` if `key` is empty.
 struct DistinctiveKey {
   std::string_view block;
   std::string_view key;
@@ -74,7 +75,8 @@ constexpr auto workload_keys = std::to_array<std::string_view>(
 constexpr auto shared_limits = std::to_array<std::string_view>(
     {"ingestion_artificial_delay", "ingestion_rate_strategy", "ingestion_tenant_shard_size"});
 
-// A key with a capital letter is foreign too, because Tempo has no such key.
+// Returns whether the key suggests a file of another product, or Helm values. Besides
+// `foreign_keys`, that is any key with a capital letter, because Tempo has none.
 bool is_foreign_key(std::span<const std::string_view> foreign_keys, std::string_view key) {
   return is_one_of(key, foreign_keys) || std::ranges::any_of(key, is_upper);
 }
@@ -82,8 +84,8 @@ bool is_foreign_key(std::span<const std::string_view> foreign_keys, std::string_
 // Counts the keys that are evidence for or against each kind of file.
 class KeyTally {
  public:
-  // Counts `key`, which is `depth` levels below the top-level key `block`. At depth 0, they are
-  // equal.
+  // Counts `key`, which is `depth` levels below the top-level key `block`. At depth 0, `key` is
+  // `block` itself.
   void count(std::string_view block, std::size_t depth, std::string_view key) {
     if (depth == 0) count_top_level_key(key);
     if (is_one_slip(block, "overrides"))
@@ -102,20 +104,22 @@ class KeyTally {
       if (foreign_keys_ > 0 || foreign_limits_ > tempo_limits_) return {};
       return {overrides_settings_ > 0 && tenants_ == 0 ? expected : overrides, tempo_limits_ > 0};
     }
-    // One key that was pasted from the wrong example does not make it another product's file.
+    // Tolerate a few keys of other products, which may have been pasted from the wrong example.
     if (tempo_key_score_ > 2 * foreign_keys_) return {config, true};
     return {foreign_keys_ == 0 && known_blocks_ > unknown_blocks_ ? config : other, false};
   }
 
  private:
-  // Returns whether `key` is a field of `overrides` in tempo.yaml that is not a limit.
+  // Returns whether `key` is a general setting in the `overrides` block of tempo.yaml, as opposed
+  // to a tenant's name or limit.
   static bool is_overrides_setting(std::string_view key) {
     return key == "defaults" || key.starts_with("per_tenant_override_") ||
            key == "user_configurable_overrides" || key == "enable_legacy_overrides";
   }
 
-  // The limit's section is ignored, because it may be misspelled. Other products do not nest their
-  // limits this deeply.
+  // Returns whether `key` is one of Tempo's common tenant limits, such as the last key in
+  // `ingestion.rate_limit_bytes`. The section name is not compared, because it may be misspelled.
+  // Other products do not nest their limits this deeply.
   static bool is_scoped_limit(std::string_view key) {
     return key == "rate_limit_bytes" || key == "burst_size_bytes" || key == "block_retention" ||
            key == "max_traces_per_user" || key == "max_bytes_per_trace";
@@ -178,7 +182,8 @@ class KeyOutline {
 
  private:
   struct Key {
-    // Orders keys by nesting. It grows with the column, and keys in braces rank above all columns.
+    // Grows with the nesting depth. It is based on the column, and is higher still for a key in
+    // braces.
     std::size_t level;
     std::string_view name;
   };

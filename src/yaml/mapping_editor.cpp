@@ -131,8 +131,8 @@ Value& find_or_create(Value& value, std::span<const std::string> path) {
   return find_or_create(member->value, path.subspan(1));
 }
 
-// Replaces `text` with `result`, but only if `result` has the values that applying `change` to the
-// values of `text` gives.
+// Replaces `text` with the edited `result`, but only if the edit had exactly the intended effect.
+// To find that effect, `change` applies the same edit to the parsed values of `text`.
 bool commit_if_expected(std::string& text, NewText result, const auto& change) {
   auto expected = result ? parse_to_value(text) : std::nullopt;
   const auto actual = expected ? parse_to_value(*result) : std::nullopt;
@@ -153,8 +153,9 @@ NewText without_empty_entry(const std::string& text, const KeyPath& path) {
   return draft.editor.without_child(*found, AttachedComments::keep);
 }
 
-// Inserts `entry` at `path`. If the receiving mapping is also on the path `near`, the entry is put
-// next to the child that leads to `near`.
+// Returns the text with `entry` inserted at `path`. If the path `near` passes through the mapping
+// that receives the entry, the entry is placed right after that branch. Otherwise it is placed
+// last.
 NewText with_entry_at(const std::string& text, const KeyPath& path, const DetachedEntry& entry,
                       const KeyPath& near) {
   const ParsedDraft draft(text);
@@ -172,7 +173,8 @@ NewText with_entry_at(const std::string& text, const KeyPath& path, const Detach
   return draft.editor.with_entry_next_to(sibling, parents, entry);
 }
 
-// Also removes the collections that become empty, except the first `kept_depth` ones on the path.
+// Returns the text without the entry at `path`. Parent collections that become empty are removed
+// too, except for the outermost `kept_depth` levels.
 NewText without_child_at(std::string text, KeyPath path, std::size_t kept_depth,
                          AttachedComments comments) {
   for (bool is_only_child = true; is_only_child && path.size() > kept_depth; path.pop_back()) {
@@ -216,8 +218,9 @@ std::vector<std::string_view> all_lines_of(const LineIndex& lines) {
 }
 
 // Counts the equal lines at the start of two texts (or, with reverse iterators, at their end), up
-// to `limit`. The count is lowered until the next line of the old text is not blank, because an
-// edit of a YAML string must start and end inside its content.
+// to `limit`. The count stops short where needed, so that the next line of the old text is not
+// blank. That line becomes the boundary of an edit, and an edit inside a YAML string must start and
+// end within the string's content.
 template <class Iterator>
 std::size_t count_same_lines(Iterator old_line, Iterator new_line, std::size_t limit) {
   std::size_t count = 0;

@@ -24,7 +24,7 @@ struct NodeCounter {
   std::size_t document_nodes = 0;
   std::size_t line_start = 0;
   std::size_t entry_column = 0;    // where the current key or item starts, from 1
-  std::size_t owner_column = 0;    // of the key or dash whose value is being read
+  std::size_t owner_column = 0;    // the column of the key or dash that owns the current value
   std::string open_brackets = {};  // the stack of unclosed '[' and '{'
   bool expects_node = true;
 

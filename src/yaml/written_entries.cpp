@@ -84,7 +84,8 @@ std::string format_block_entry(std::span<const std::string> parents, const Detac
   return text;
 }
 
-// The entry's comments are omitted.
+// Formats the entry for a flow mapping, as in "a: {b: 1}" for the parent "a". Its comments are
+// omitted.
 std::string format_flow_entry(std::span<const std::string> parents, const DetachedEntry& entry) {
   std::string text;
   for (const std::string& name : parents) text += with_same_quotes(entry.key, name) + ": {";
@@ -148,7 +149,8 @@ std::string EntryEditor::with_key_renamed(const Child& entry, std::string_view n
                              with_same_quotes(text_.substr(start), name));
 }
 
-// Also removes the comma after the child, or for the last child the comma before it.
+// Removes a child of a {...} or [...] collection, with the comma after it. For the last child, the
+// comma before it is removed.
 std::optional<std::string> EntryEditor::without_flow_child(const Child& child) const {
   const auto start = start_of(child.key ? child.key : child.value);
   const auto end = find_flow_child_end(text_, start);

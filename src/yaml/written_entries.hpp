@@ -48,8 +48,9 @@ class EntryEditor {
   [[nodiscard]] std::optional<std::string> with_entry_commented_out(
       const Child& entry, const std::string& reason) const;
 
-  // Both nest `entry` in new mappings named `parents`. The first inserts the result next to
-  // `sibling`. The second makes it the value of `empty_entry`, whose value is null or {}.
+  // These two functions insert `entry`, wrapped in new nested mappings with the keys `parents`. The
+  // first inserts it next to `sibling`. The second makes it the value of `empty_entry`, whose value
+  // is null or {}.
   [[nodiscard]] std::optional<std::string> with_entry_next_to(const Child& sibling,
                                                               std::span<const std::string> parents,
                                                               const DetachedEntry& entry) const;

@@ -38,11 +38,13 @@ struct Gap {
   // from: "ConfigMap/NAME/KEY" or a path.
   std::string path = {};
   std::string source = {};
-  std::optional<Renderer> resolvable_by = {};  // Running this tool would close the gap.
-  bool is_of_unknown_chart = false;  // The file belongs to a chart with unknown templates.
+  std::optional<Renderer> resolvable_by = {};  // Running this tool would supply the missing input.
+  // The file belongs to a Helm chart whose templates this program does not know.
+  bool is_of_unknown_chart = false;
   std::string only_value = {};       // If just one Helm value is unknown, this is its path.
   bool has_unread_settings = false;  // The file at `place` has settings that were not read.
-  bool is_from_newer_chart = false;  // The chart is known, but this release of it is too new.
+  // The chart is one of Tempo's, but its version is newer than this program's built-in chart data.
+  bool is_from_newer_chart = false;
   // No Helm release reads this values file, but one reads another file in the same directory.
   bool is_unused_values_file = false;
   bool matches_local_chart = false;  // The file sets only keys of a chart in this repository.

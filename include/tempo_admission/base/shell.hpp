@@ -37,7 +37,9 @@ class ShellCommand {
   [[nodiscard]] const std::string& text() const { return text_; }
 
  private:
-  // zsh expands a leading `=`, and fish reads a backslash even between single quotes.
+  // Puts `word` in single quotes, unless it is safe in every shell. A leading `=` needs quotes
+  // because zsh expands it. A backslash is escaped outside the quotes, because fish interprets it
+  // inside them.
   static std::string quoted(std::string_view word) {
     const auto is_plain = [](char c) {
       return is_letter_or_digit(c) || std::string_view("-_./=:,@").find(c) != std::string::npos;

@@ -15,7 +15,8 @@
 
 namespace tempo_admission {
 
-// Synthetic variables that act as placeholders for the values that tempo-operator fills in.
+// The names of made-up variables, such as ${operator_storage}. In a predicted tempo.yaml, they
+// stand for unknown values that tempo-operator fills in.
 inline constexpr std::string_view operator_variable_start = "${operator_";
 inline constexpr std::string_view operator_storage_variable = "operator_storage";
 inline constexpr std::string_view operator_duration_variable = "operator_duration";
@@ -53,9 +54,10 @@ struct FileSystem {
   // Identifies the persistent storage, such as "claim 'data'". The same storage always gets the
   // same string. Empty if the files are deleted with the container or its pod.
   std::string volume = {};
-  // The owner of a newly created volume. A Docker volume is `as_in_image`: it has the owner of that
-  // directory in the image, or root if the image lacks it. A PersistentVolumeClaim is `root` with
-  // most storage drivers. The owner is `unknown` if something may change it to Tempo's user.
+  // Who owns the volume when it is newly created:
+  //  - `as_in_image` (a Docker volume): the owner of that directory in the image, or else root.
+  //  - `root`: a PersistentVolumeClaim, with most storage drivers.
+  //  - `unknown`: something, such as `fsGroup`, may change the owner to Tempo's user.
   enum class Owner : std::uint8_t { unknown, as_in_image, root };
   Owner owner = Owner::unknown;
   // The claim's storage class. Empty for the cluster's default; nullopt if the claim is unknown.
@@ -82,19 +84,21 @@ struct TempoContainer {
   std::vector<ExposedPort> ports = {};
   std::vector<FileSystem> file_systems = {};  // A path outside all of these is writable.
   std::string directory = {};                 // the working directory; empty means "/"
-  bool has_own_image = false;  // A custom image may have more directories and another entrypoint.
+  // True for a custom image, which may have more directories and another entrypoint than Grafana's.
+  bool has_own_image = false;
   // Maps each environment variable to a string that changes whenever its value may change. The key
   // "*" represents the sources that may set any variable, such as `envFrom`. The strings may
   // contain credentials, so only compare them, and never print them.
   std::map<std::string, std::string> environment = {};
   // The environment variables that the pod spec sets to a plain literal, with their values.
   std::map<std::string, std::string, std::less<>> literal_variables = {};
-  // True for Grafana's official image of the version being checked, whose files are known.
+  // True if the container runs Grafana's official image of the Tempo version being checked, so that
+  // the files in the image are known.
   bool has_released_image = false;
   // The user's ID or name. Empty for the image's default user; nullopt if unknown.
   std::optional<std::string> user = {};
   std::vector<Probe> probes = {};
-  // The ports that probes connect to, except where another container of the pod may answer.
+  // The ports that probes connect to. A port is left out if a sidecar in the pod may listen on it.
   std::vector<ProbedPort> probed_ports = {};
   bool may_get_sidecar = false;  // The pod requests sidecar injection from a webhook.
   bool is_alone = false;         // The pod is known to have no other container.
@@ -107,7 +111,8 @@ struct TempoContainer {
   // An unknown number of replicas does not count as 0.
   [[nodiscard]] bool is_scaled_to_zero() const { return replicas == 0; }
 
-  // Returns the last occurrence of the flag that takes effect, or nullopt if there is none.
+  // Returns the flag as Tempo sees it: its last occurrence among the arguments that Tempo parses.
+  // Returns nullopt if there is none.
   [[nodiscard]] std::optional<PassedFlag> effective_flag(std::string_view flag_name) const {
     std::optional<PassedFlag> last;
     if (flag_name.empty() || std::ranges::count(arguments, flag_name, go_flag_name) == 0)

@@ -25,7 +25,7 @@ enum class FlagType : std::uint8_t {
   unsigned_integer,
   real,
   duration,
-  unknown  // No recorded release of Tempo has the flag.
+  unknown  // No known release of Tempo has the flag.
 };
 
 [[nodiscard]] FlagType type_of_flag(std::string_view name);
@@ -47,7 +47,8 @@ struct PassedFlag {
   std::string_view stray_word = {};  // the non-flag word right after this flag, if Go stops there
 
   [[nodiscard]] bool takes_effect() const;
-  // Returns false only for -NAME=VALUE with a value that Go does not read as true.
+  // Returns whether a boolean flag is on: it is a plain -NAME, or -NAME=VALUE with a value that Go
+  // reads as true.
   [[nodiscard]] bool is_on() const;
 };
 

@@ -23,7 +23,8 @@ struct PageSection {
   [[nodiscard]] std::string shown() const;
 };
 
-// Returns an empty section if the page has none for the finding. A test ensures that it has one.
+// Returns the section of docs/findings that explains the finding. The result is empty if there is
+// none, but a test ensures that every finding has one.
 [[nodiscard]] PageSection page_section(const FindingInfo& info);
 
 }  // namespace tempo_admission

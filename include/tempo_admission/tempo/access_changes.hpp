@@ -26,9 +26,9 @@ struct AccessChange {
                                                        const DeclaredObjects& after,
                                                        std::size_t line_bytes = std::string::npos);
 
-// Returns a message for each token that `after` no longer declares, but that still works because
-// the admin API does not revoke it. The chart's templates/_token_changes.tpl must agree with this
-// function.
+// Returns a message for each token that was removed from the declaration but still works, because
+// removing a token does not revoke it in the admin API. The chart's templates/_token_changes.tpl
+// must agree with this function.
 [[nodiscard]] std::vector<std::string> describe_unrevoked_tokens(const DeclaredObjects& before,
                                                                  const DeclaredObjects& after,
                                                                  std::chrono::sys_seconds now);

@@ -30,7 +30,8 @@ enum class Expiry : std::uint8_t { distant, soon, passed };
 // bytes, the list ends with "and N more".
 [[nodiscard]] std::string format_tenants_suffix(const std::set<std::string>& tenants);
 
-// Returns whether the message already identifies a token and its tenants, and so needs no position.
+// Returns whether the finding's message already identifies its token and that token's tenants. Such
+// a message is understandable without a position in the file.
 [[nodiscard]] bool names_its_token(const Diagnostic& finding);
 
 // Appends "; the same holds for token 'NAME'" to the message of `finding`. `duplicate` must be the

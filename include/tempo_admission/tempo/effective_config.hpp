@@ -1,5 +1,6 @@
-// Computes the settings that a Tempo installation runs with. Only this class knows the precedence
-// (a flag overrides tempo.yaml, which overrides a default) and which limits a tenant inherits.
+// Computes the settings that a Tempo installation runs with. A flag overrides tempo.yaml, which
+// overrides a default. That precedence, and the rules for which default limits a tenant inherits,
+// are implemented only here.
 #pragma once
 
 #include <functional>
@@ -39,7 +40,8 @@ struct ConfigLayer {
 // Everything that is known about one Tempo installation. It does not own the data it points to.
 struct ConfigSources {
   Version version = default_version;
-  bool has_known_defaults = true;  // false if the release's defaults may differ from `version`'s
+  // False if the actual Tempo release may have other defaults than `version`.
+  bool has_known_defaults = true;
   std::vector<ConfigLayer> layers = {};             // A later layer overrides an earlier one.
   std::span<const TempoContainer> containers = {};  // empty if the flags are unknown
   const OverridesJudgement* overrides = nullptr;    // null if the overrides file is not available
@@ -47,14 +49,16 @@ struct ConfigSources {
   // reads the file. Empty if no such comparison is needed.
   std::string_view overrides_name = {};
   std::string_view missing_config_reason = "tempo.yaml is not known";
-  // For a field that the user has not set, returns why some unread input may still set it. Returns
-  // an empty string if no input can.
+  // Given a field that the user has not set, returns why it may be set in an input that could not
+  // be read, such as a missing values file. Returns an empty string if the field is certainly
+  // unset.
   std::function<std::string_view(std::string_view field)> doubt_about = {};
 };
 
 inline constexpr std::string_view overrides_path_field = "overrides.per_tenant_override_config";
 
-// A returned `Setting` points into the sources, and into the `field` argument of the call.
+// Looks up the values that Tempo runs with. A returned `Setting` points into the `ConfigSources`
+// and into the `field` argument of the call, so both must outlive it.
 class EffectiveConfig {
  public:
   explicit EffectiveConfig(ConfigSources sources) : sources_(std::move(sources)) {}
@@ -67,12 +71,15 @@ class EffectiveConfig {
   [[nodiscard]] Setting value(std::string_view field) const;
   // Returns the value of the field's flag from each container that sets it and uses the field.
   [[nodiscard]] std::vector<Setting> flag_settings_for(std::string_view field) const;
-  // Returns a limit, such as "ingestion.rate_limit_bytes", for the tenant with the entry `block`,
-  // which is null for a tenant without an entry. For the retention, use retentions() instead.
+  // Returns a tenant's effective limit, such as "ingestion.rate_limit_bytes". `block` is the
+  // tenant's entry in the overrides file, or null if it has none. For the retention, use
+  // retentions() instead.
   [[nodiscard]] Setting limit(const Tenant* block, std::string_view field) const;
-  // Returns whether a tenant's entry that omits this limit inherits it from overrides.defaults.
+  // Returns whether a tenant gets this limit from `overrides.defaults` if its entry in the
+  // overrides file omits it.
   [[nodiscard]] bool inherits_default(std::string_view field) const;
-  // Returns whether Tempo applies this limit to all tenants alike, and ignores their entries.
+  // Returns whether Tempo uses the default of this limit for all tenants, even if a tenant's entry
+  // in the overrides file sets it.
   [[nodiscard]] static bool ignores_tenant_overrides(std::string_view field);
   // Returns whether Tempo's user-configurable overrides API can replace this limit.
   [[nodiscard]] static bool is_user_configurable(std::string_view limit);
@@ -86,8 +93,8 @@ class EffectiveConfig {
   // Returns whether every process enables legacy overrides, which Tempo 3 needs to load tenants in
   // the flat format.
   [[nodiscard]] bool allows_flat_tenants() const;
-  // Returns whether some argument is a variable, which may expand to any flag. The other methods
-  // ignore that possibility.
+  // Returns whether some command-line argument is a variable, which may expand to any flag. The
+  // other methods assume that it does not.
   [[nodiscard]] bool has_unknown_flags() const;
 
  private:
@@ -104,8 +111,8 @@ class EffectiveConfig {
   [[nodiscard]] std::optional<Setting> setting_from_file(std::string_view field) const;
   [[nodiscard]] std::optional<Setting> setting_from_tenant(const Tenant& block,
                                                            std::string_view field) const;
-  // Expands the variables in `raw_value` with the literal values from the pod spec. Returns nullopt
-  // unless all processes that use the field get the same value.
+  // Expands the variables in `raw_value` with the literal values from the pod spec's `env`. Returns
+  // nullopt if a variable has no such value, or if the containers that use the field disagree.
   [[nodiscard]] std::optional<Setting> setting_from_literal_variables(const std::string* raw_value,
                                                                       std::string_view field,
                                                                       Position position) const;

@@ -5,8 +5,9 @@
 
 namespace tempo_admission::tempo {
 
-// Takes the bytes of a file. If this returns false, the file need not be read a second time with
-// its variables expanded. A lone dollar sign, as in the regular expression "/health$", is harmless.
+// Returns whether -config.expand-env may change the file with this content. If not, the file need
+// not be checked a second time with its variables expanded. A lone dollar sign, as in the regular
+// expression "/health$", changes nothing.
 [[nodiscard]] bool may_change_when_expanded(std::string_view text);
 
 }  // namespace tempo_admission::tempo

@@ -10,7 +10,8 @@ namespace tempo_admission::tempo {
 // A value for `max_diagnostics` that is large enough to list every finding.
 inline constexpr std::size_t no_findings_cap = 1'000'000;
 
-// Drops the suggested edits. Call it if Tempo's version is unknown, as the file may be correct.
+// Drops the edits that --fix would apply. Call this if the Tempo release is not known to this
+// program, because the file may be correct for that release.
 inline void withhold_edits(Diagnostic& diagnostic) {
   if (diagnostic.edits.empty()) return;
   diagnostic.edits.clear();

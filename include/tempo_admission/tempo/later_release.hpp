@@ -8,8 +8,8 @@
 
 namespace tempo_admission::tempo {
 
-// Returns a remark such as "newer than any known patch; checking as 3.0.3, so new fields ...", or
-// nullopt if the release is not newer.
+// Returns a remark for the user if the Tempo release is newer than those that this program knows,
+// and otherwise nullopt. An example is "newer than any known patch; checking as 3.0.3, so ...".
 [[nodiscard]] std::optional<std::string> remark_if_later(const ParsedVersion& release);
 
 }  // namespace tempo_admission::tempo

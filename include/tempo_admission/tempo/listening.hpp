@@ -33,7 +33,8 @@ struct ClientPorts {
 // Returns nullopt unless the text is a number from 0 to 65535.
 [[nodiscard]] std::optional<std::int64_t> parse_port_number(std::string_view text);
 
-// If `version` is nullopt and the file does not set the HTTP port, that port is unknown.
+// Returns Tempo's HTTP and OTLP ports. The default HTTP port depends on `version`, so it is unknown
+// if `version` is nullopt and the file does not set it.
 [[nodiscard]] ClientPorts client_ports(const RawScalarLookup& raw_scalar_at,
                                        std::span<const TempoContainer> containers,
                                        std::optional<Version> version);
@@ -41,8 +42,9 @@ struct ClientPorts {
 // Returns whether Tempo or one of its charts has had this HTTP port by default.
 [[nodiscard]] bool is_usual_http_port(std::int64_t port);
 
-// Returns the HTTP port that Tempo and its probes should use because a Helm chart hard-codes it in
-// its Services, or nullopt. A Service that targets port 3200 is assumed to come from a chart.
+// Returns the HTTP port that a Helm chart hard-codes in its Services, or nullopt if there is none.
+// Tempo and its probes should use that port. A Service that targets port 3200 is assumed to come
+// from a chart.
 [[nodiscard]] std::optional<std::int64_t> fixed_http_port(const TempoContainer& container);
 
 }  // namespace tempo_admission::tempo

@@ -15,9 +15,9 @@ namespace tempo_admission::tempo {
 
 inline constexpr std::int64_t default_trace_bytes = 5'000'000;
 
-// Returns a diagnostic if a gRPC message size is below the trace size limit `trace_bytes`.
-// `size_of` takes a field's path and returns its number, or nullopt. A limit up to Tempo's default
-// is never reported.
+// Returns a diagnostic if Tempo accepts traces that are too large for its gRPC messages.
+// `trace_bytes` is the value of max_bytes_per_trace; it is reported only if it is above Tempo's
+// default. `size_of` takes the path of a tempo.yaml field, and returns its number or nullopt.
 [[nodiscard]] std::optional<Diagnostic> check_message_sizes(std::int64_t trace_bytes,
                                                             const auto& size_of) {
   if (trace_bytes <= default_trace_bytes) return std::nullopt;

@@ -26,9 +26,9 @@ inline constexpr Modules backend_worker = 1U << 11U;
 inline constexpr Modules block_builder = 1U << 12U;
 }  // namespace module
 
-// Returns the modules that the target `name` starts. A target that `version` lacks still gets
-// modules (the single binary's, if that replaced it), so that a user who plans an upgrade sees the
-// other startup errors too.
+// Returns the modules that Tempo starts for the -target `name`. Modules are returned even if
+// `version` has removed the target, so that a user who plans an upgrade also sees the other startup
+// errors. If the single binary replaced the target, its modules are returned.
 [[nodiscard]] Modules modules_of(std::string_view name, Version version);
 
 }  // namespace tempo_admission::tempo

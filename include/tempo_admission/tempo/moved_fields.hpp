@@ -9,7 +9,8 @@
 
 namespace tempo_admission::tempo {
 
-// Returns the releases that have this field or section, except those that load but ignore it.
+// Returns the Tempo releases that use this field or section. A release that accepts the field but
+// ignores it is not included.
 [[nodiscard]] VersionSet versions_with(std::string_view path);
 
 // Returns whether the version has this field, and accepts a YAML node of this kind for it.
@@ -18,7 +19,7 @@ namespace tempo_admission::tempo {
 // Returns the fields that replaced the field at `path` when Tempo removed it; empty if none did.
 [[nodiscard]] std::vector<std::string> later_places_of(std::string_view path);
 
-// Returns the older fields that the field at `path` replaced.
+// Returns the fields of earlier Tempo releases that the field at `path` has replaced.
 [[nodiscard]] std::vector<std::string> earlier_places_of(std::string_view path);
 
 }  // namespace tempo_admission::tempo

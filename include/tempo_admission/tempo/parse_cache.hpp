@@ -13,8 +13,9 @@ namespace tempo_admission::tempo {
 struct ConfigDocument;
 struct OverridesDocument;
 
-// A file is parsed with the limits and the budget of the first caller that needs it. The cache must
-// outlive any result that points into a file. Not thread-safe.
+// Caches parsed files by their content. The first caller that needs a file parses it, with its own
+// parser limits and CPU budget. The cache must outlive any result that points into a file. Not
+// thread-safe.
 class ParseCache {
  public:
   struct File {

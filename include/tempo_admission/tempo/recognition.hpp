@@ -22,9 +22,10 @@ struct Recognition {
   friend bool operator==(const Recognition&, const Recognition&) = default;
 };
 
-// Scans the first YAML document without parsing it, so a file with a syntax error is recognized
-// too. Takes linear time, and reads at most `max_recognition_bytes` of UTF-8, not counting comment
-// lines. A file with only `overrides.defaults` fits both kinds, and gets the `expected` kind.
+// Guesses whether the text is a tempo.yaml or an overrides file. A file with only
+// `overrides.defaults` could be either, and gets the `expected` kind. The first YAML document is
+// scanned but not parsed, so a file with a syntax error is recognized too. Takes linear time, and
+// reads at most `max_recognition_bytes` of UTF-8, not counting comment lines.
 [[nodiscard]] Recognition recognize(std::string_view text,
                                     Recognition::Kind expected = Recognition::Kind::config);
 

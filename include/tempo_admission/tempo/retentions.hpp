@@ -13,8 +13,8 @@ namespace tempo_admission::tempo {
 
 inline constexpr std::int64_t infinite_retention = std::numeric_limits<std::int64_t>::max();
 
-// A tenant's entry in the overrides, or the defaults. Tempo uses exactly one of them for a tenant,
-// so an entry inherits nothing from the defaults.
+// The retention in one tenant's entry of the overrides file, or in `overrides.defaults`. Tempo uses
+// either the entry or the defaults for a tenant, so an entry inherits nothing from the defaults.
 struct TenantBlock {
   std::string_view tenant = {};
   Position position = {};
@@ -26,10 +26,10 @@ struct Retentions {
   // The compactor's or the workers' block_retention. A value of 0 deletes every block.
   Setting of_process;
   Setting compactor_disabled;  // If this is on, no traces are deleted.
-  // Tempo 2.8 to 2.10 load the settings of both the compactor and the backend workers. This is the
-  // retention that the file sets for whichever of the two is not in use.
+  // Tempo 2.8 to 2.10 load a retention for the compactor and another for the backend workers, but
+  // only one of them applies. This is the retention that the file sets for the unused module.
   std::optional<Setting> idle_module_retention;
-  // True if the flags are unknown, so that the module of `idle_module_retention` may run after all.
+  // True if the module that seems unused may run after all, because Tempo's flags are unknown.
   bool may_idle_module_run = false;
   TenantBlock defaults;
   std::vector<TenantBlock> blocks;  // sorted by tenant name

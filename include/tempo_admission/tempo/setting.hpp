@@ -18,8 +18,8 @@ struct Setting {
   // `unset` means Go's zero value, which a tenant's entry gets for a field that it omits.
   enum class Origin : std::uint8_t { unset, builtin, file, flag, tenant };
 
-  // `text` and `number` are for comparisons. Even if their values are unknown, two settings have
-  // equal `text` only if their values are equal.
+  // `text` and `number` serve to detect whether a setting has changed. This also works for an
+  // unknown value: its `text` includes whatever the value depends on, such as a variable.
   std::string text = {};     // Never print this, because it may contain a credential.
   std::int64_t number = 0;   // a retention in nanoseconds, or 1 for a boolean that is true
   std::string missing = {};  // why the value is unknown; empty if it is known

@@ -28,9 +28,9 @@ struct Text {
   std::string bytes = {};
   bool is_secret = false;  // If true, the contents must never be quoted or copied.
   bool is_whole = true;    // false if the real file may have more settings than `bytes`
-  // Maps positions in `bytes` to the user's file. A chart generated the parts that are not mapped.
+  // Maps positions in `bytes` to the user's file. Text that a chart generated has no mapping.
   std::optional<yaml::TextOrigin> origin = yaml::TextOrigin();
-  bool is_written = false;  // The user wrote all of the file, even the unmapped parts.
+  bool is_written = false;  // The user wrote the whole file, even text that `origin` cannot map.
   // If a chart rendered this file, the version of Tempo that this release of the chart installs.
   std::optional<Version> chart_tempo_version = {};
 

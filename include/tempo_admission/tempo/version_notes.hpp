@@ -6,28 +6,30 @@
 
 namespace tempo_admission::tempo {
 
-// Each bool method returns whether `set` contains `version`, the version being checked. Call them
-// as the last part of a condition, because each call may force another check of the file for other
+// Tracks which Tempo versions would give the same result as `version`, the one being checked. Each
+// bool method returns whether `set` contains `version`, and records that the result depends on it.
+// Call them last in a condition, because each call may force the file to be checked again for other
 // versions.
 struct VersionNotes {
   VersionSet same_findings = VersionSet::all();
-  // The versions that load the file exactly when the checked version does.
+  // The versions that agree with the checked version on whether the file loads.
   VersionSet same_verdict = VersionSet::all();
   // The versions that know every field of the file. All others reject it.
   VersionSet knowing_all_fields = VersionSet::all();
-  bool has_disputed_stop = false;  // An error stops this version, but would not stop every version.
+  // True if an error prevents the checked version from running, but not every version.
+  bool has_disputed_stop = false;
 
-  // Use this if the result determines whether a finding is reported.
+  // Tests the version. Use this if the answer determines only whether a finding is reported.
   bool is_among(Version version, VersionSet set) {
     same_findings = same_findings & (set.contains(version) ? set : ~set);
     return set.contains(version);
   }
-  // Use this if the result may also determine whether Tempo loads the file.
+  // Tests the version. Use this if the answer may also determine whether Tempo loads the file.
   bool decides(Version version, VersionSet set) {
     same_verdict = same_verdict & (set.contains(version) ? set : ~set);
     return is_among(version, set);
   }
-  // Use this for an error that stops exactly the versions in `set`.
+  // Tests the version. Use this for an error that prevents just the versions in `set` from running.
   bool stops(Version version, VersionSet set) {
     has_disputed_stop = has_disputed_stop || (set.contains(version) && set != VersionSet::all());
     return decides(version, set);

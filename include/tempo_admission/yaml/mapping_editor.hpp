@@ -19,16 +19,18 @@ using KeyPath = std::vector<std::string>;
 // Returns the path from `root` to `key` without following aliases, or nullopt if there is none.
 [[nodiscard]] std::optional<KeyPath> path_to_key(const Node& root, const Node& key);
 
-// Each operation verifies its result by parsing it as Helm would. Unless the result has exactly the
-// intended values, the operation returns false and changes nothing, so it never changes a value
-// that an alias refers to. An operation parses the document a few times. Comments are kept, and
-// collections that become empty are removed.
+// Edits the entries of a YAML mapping in the document's text. Comments are kept, and collections
+// that become empty are removed. Each operation parses its result as Helm would, and keeps it only
+// if it has exactly the intended values. Otherwise the operation returns false and changes nothing,
+// for example if an alias would repeat the change elsewhere. Each operation parses the document a
+// few times.
 class MappingEditor {
  public:
   // `document` must outlive the editor. All other paths are relative to the path `mapping`.
   MappingEditor(const LineIndex& document, KeyPath mapping);
 
-  // `to` must be absent, null or {}. Missing parent mappings are created.
+  // Moves the entry at `from` to `to`, which must be absent, null or {}. Missing parent mappings
+  // are created.
   [[nodiscard]] bool move(const KeyPath& from, const KeyPath& to);
   // Adds a string that needs no escaping, close to the entry at `near`. `to` is handled as in
   // move().

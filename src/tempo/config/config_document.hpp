@@ -12,8 +12,8 @@
 
 namespace tempo_admission::tempo {
 
-// The text must outlive the document. If `max_diagnostics` is 0, only the first reason for each
-// verdict gets a message.
+// A parsed tempo.yaml. `raw_text` must outlive it. If `settings.max_diagnostics` is 0, messages are
+// built only for the first errors that show whether Tempo loads and runs the file.
 struct ConfigDocument {
   ConfigDocument(std::string_view raw_text, const ConfigSettings& settings);
 
@@ -21,11 +21,11 @@ struct ConfigDocument {
   Report report;  // the findings from variable expansion and parsing
   ConfigText expanded;
   yaml::GoDocument tree;
-  std::vector<yaml::GoNode> leaving;  // strings whose variables may expand into other values
+  std::vector<yaml::GoNode> leaving;  // strings whose variables may also change other YAML values
 };
 
-// Parses the file, or takes it from `settings.cache` if that is set. The settings must have a
-// budget (`Effort`).
+// Parses the file, or takes it from `settings.cache` if that is set. `settings.yaml.effort`, the
+// CPU budget, must be set.
 [[nodiscard]] std::shared_ptr<const ConfigDocument> parse_config(std::string_view text,
                                                                  const ConfigSettings& settings);
 

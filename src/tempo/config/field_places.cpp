@@ -24,7 +24,8 @@ namespace {
 using yaml::GoNode;
 using yaml::NodeKind;
 
-// The budget for one hint covers this many keys. Any further keys are assumed to be valid.
+// To bound the work for one hint, only this many nested keys of a misplaced block are validated.
+// Any further keys are assumed to be valid.
 constexpr std::size_t max_keys_of_moved_block = 32;
 
 bool has_custom_unmarshaler(const GoType& type) {
@@ -63,9 +64,9 @@ bool accepts_recursively(const FieldRow& row, GoNode value, Version version) {
   return accepts_recursively(row, value, version, keys_left);
 }
 
-// Tempo 2.8 to 2.10 load the settings of Tempo 3's components, but do not need those components. So
-// such a component is assumed to run only if it is a target. If the backend workers run, they
-// replace the compactor.
+// Returns whether the component with this top-level key does not run, so that a hint should not
+// point there. Tempo 2.8 to 2.10 accept the settings of Tempo 3's components, but are assumed to
+// run one only if it is a -target. If the backend workers run, they replace the compactor.
 bool is_idle_component(std::string_view top_level_key, const ConfigSettings& settings) {
   if (settings.version >= Version::v3_0) return false;
   const auto is_target = [&](std::string_view name) { return is_one_of(name, settings.targets); };
@@ -75,9 +76,9 @@ bool is_idle_component(std::string_view top_level_key, const ConfigSettings& set
   return is_one_of(top_level_key, {"block_builder", "ingest"}) && !is_target("block-builder");
 }
 
-// Joins the names of `rows`, which lead from the top of the file to a field. Returns an empty
-// string if a field of `block` cannot move there, because the path enters an item of another list
-// or a tenant's limits.
+// Returns the dotted path that `rows` spell, as a destination for a key that is now in `block`.
+// Returns an empty string if the key cannot be moved there: the path enters a tenant's limits, or a
+// list or map that does not already contain `block`.
 std::string reachable_path(std::span<const FieldRow* const> rows, std::string_view block) {
   std::string path;
   for (const FieldRow* row : rows) {

@@ -17,12 +17,13 @@ namespace tempo_admission::tempo {
 // checked.
 [[nodiscard]] bool takes(const FieldRow& row, yaml::GoNode value);
 
-// Returns whether the version has and uses a field at `path` that accepts the value and its keys.
+// Returns whether `value` would work at `path` in this Tempo version: the field exists, is not
+// ignored, and accepts the value with all of its nested keys.
 [[nodiscard]] bool works_at(std::string_view path, yaml::GoNode value, Version version);
 
-// Returns the paths of the fields called `name` that would accept the value, which is now in
-// `block`. Returns none if there are more than two. The paths have no list indexes, and exclude
-// tenant limits.
+// Suggests where a misplaced key belongs. The key is called `name` and is now in `block`. Returns
+// the paths, without list indexes, of the fields with that name that accept `value`. Tenant limits
+// are not considered. Returns nothing if more than two fields fit.
 [[nodiscard]] std::vector<std::string> other_places(std::string_view block, std::string_view name,
                                                     yaml::GoNode value,
                                                     const ConfigSettings& settings);

@@ -53,8 +53,9 @@ AccessAttributes access_attributes_of(const DeclaredObjects::Token& token) {
           {"oldValueUntil", token.old_value_until}};
 }
 
-// Removing a tenant or a scope restricts access. Any other field has a single value, so its new
-// value determines the rank, and the removal gets the least important one.
+// Ranks the removal of a value. Removing a tenant or a scope restricts access. For any other field,
+// the removed value is replaced by a new one, which determines the rank. So the removal itself gets
+// the least important rank, `renewal`.
 AccessRank rank_removed_attribute(const AccessAttribute& attribute) {
   return is_one_of(attribute.first, {"tenant", "scope"}) ? AccessRank::restriction
                                                          : AccessRank::renewal;
@@ -104,8 +105,9 @@ class AccessChangeCollector {
     return text.size() <= line_bytes_ / 2 && may_repeat(text);
   }
 
-  // Redacts a value that may be secret or is too long. A realm's tenant is kept even then, unless
-  // it has a colon: the part before "@" may then be the credentials of a URL.
+  // Returns the value for display, or "<redacted>" if it may be secret or is too long. For
+  // "TENANT@CLUSTER", the tenant's name is still shown. A name with a colon is not, because it may
+  // be the "user:password" of a URL.
   [[nodiscard]] std::string format_value(const AccessAttribute& attribute) const {
     const auto& [field, value] = attribute;
     if (may_show(value)) return value;

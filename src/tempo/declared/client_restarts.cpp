@@ -38,9 +38,9 @@ bool includes_access_of(const GatewayLogin& login, const GatewayLogin& other) {
          std::ranges::includes(login.scopes, other.scopes);
 }
 
-// Returns why clients that use `old_login` must restart, or "" if they need not. An old user name
-// with more access than the token now has still works for single-tenant requests, which include all
-// writes.
+// Returns why clients that use `old_login` must restart, or "" if they need not. Losing access does
+// not always require a restart: the old user name still works for requests to a single remaining
+// tenant, and every write is such a request.
 std::string_view explain_restart(const GatewayLogin& old_login, const GatewayLogin& new_login) {
   if (new_login.tenants.empty()) return {};
   const bool keeps_a_tenant = std::ranges::any_of(

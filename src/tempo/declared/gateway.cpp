@@ -15,8 +15,8 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// A user name of this size, with its password and in base64, fits nginx's default header limit of 8
-// KiB.
+// The maximum total length of the tenant names in a token's user name. With the password and in
+// base64, such a user name still fits nginx's default header limit of 8 KiB.
 constexpr std::size_t max_user_tenants_bytes = 4096;
 // The width of the column basic_auth_user in Grafana's table of data sources. Source:
 // pkg/services/sqlstore/migrations/datasource_mig.go.
@@ -79,7 +79,8 @@ void check_user_name(const DeclaredToken& token,
       "split its access policy into several with fewer tenants, each with its own token");
 }
 
-// Checks only the tokens that can read traces, because Grafana data sources use no others.
+// Reports tokens whose user name is too long for a Grafana data source. Only tokens that can read
+// traces are checked, because data sources use no others.
 void check_user_names(const Declaration& declaration, const DeclaredObjects& objects,
                       DeclaredReport& report) {
   std::map<std::string_view, std::size_t> prefix_bytes;

@@ -20,8 +20,8 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// Returns true for an error that makes the declaration unusable. The three exceptions only violate
-// what the administrator allows, and the declaration is still well-defined.
+// Returns true for an error that makes the declaration unusable. The three codes listed here are
+// exempt: they report something that the administrator forbids, but the declaration is still valid.
 template <class Finding>
 bool invalidates_declaration(const Finding& finding) {
   return finding.severity == Severity::error && finding.code != code::declared_admin_scope.code &&

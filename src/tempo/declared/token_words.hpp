@@ -11,8 +11,8 @@
 
 namespace tempo_admission::tempo {
 
-// Caches the tenants of each access policy, which many tokens may share. `declared` must outlive
-// it.
+// Builds messages about tokens. It caches the list of tenants for each access policy, because many
+// tokens may share one. `declared` must outlive this object.
 class TokenWords {
  public:
   explicit TokenWords(const DeclaredObjects& declared) : declared_(declared) {}

@@ -54,7 +54,8 @@ bool is_boolean_field(std::string_view field) {
   return zero && std::holds_alternative<bool>(zero->value);
 }
 
-// Returns the modules that use the field. If processes disagree, only their values matter.
+// Returns the Tempo modules that use the field. If containers have different values for it, only
+// the containers that run these modules count.
 Modules modules_using_field(std::string_view field) {
   if (field.starts_with("overrides.defaults.compaction."))
     return module::compactor | module::backend_worker;
@@ -64,7 +65,8 @@ Modules modules_using_field(std::string_view field) {
 
 }  // namespace
 
-// Returns why a field that the user has not visibly set may still have another value, or "".
+// For a field that the known inputs do not set, returns why it may be set elsewhere, such as "only
+// a part of tempo.yaml is known". Returns "" if it is certainly unset.
 std::string_view EffectiveConfig::doubt_about(std::string_view field) const {
   if (sources_.doubt_about)
     if (const std::string_view reason = sources_.doubt_about(field); !reason.empty()) return reason;

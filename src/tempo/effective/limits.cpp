@@ -18,7 +18,7 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// The tempo.yaml field that Tempo falls back to if a limit is missing or zero.
+// The tempo.yaml field that Tempo falls back to if a tenant's limit is missing or zero.
 struct LimitFallback {
   std::string_view limit;  // a substring of the limit's path
   std::string_view field;  // A trailing asterisk is replaced with the limit's path.
@@ -51,7 +51,8 @@ std::string expand_field_pattern(std::string_view pattern, std::string_view limi
   return field;
 }
 
-// Returns the field that a missing limit falls back to, or "" if the limit gets Go's zero value.
+// Returns the tempo.yaml field that Tempo uses if a tenant's `limit` is missing. Returns "" if
+// Tempo uses Go's zero value instead.
 std::string find_fallback_field(std::string_view limit, const EffectiveConfig& config) {
   for (const LimitFallback& row : limit_fallbacks) {
     if (limit.find(row.limit) == limit.npos) continue;
@@ -64,8 +65,9 @@ std::string find_fallback_field(std::string_view limit, const EffectiveConfig& c
   return {};
 }
 
-// Tempo treats a zero value as missing. Boolean limits are the exception: all but one of them are
-// pointers, so Tempo can distinguish `false` from a missing value.
+// Returns whether Tempo treats a tenant's limit as not set, which includes a zero value. An
+// explicit `false` does count as set, because Tempo stores boolean limits as pointers. The
+// exception is the limit that ends in `client_server_prefix`.
 bool counts_as_missing(const Setting& setting, std::string_view limit) {
   if (!setting.is_known()) return false;
   if (!setting.value || setting.origin == Setting::Origin::builtin) return true;
@@ -83,7 +85,8 @@ bool counts_as_missing(const Setting& setting, std::string_view limit) {
 }  // namespace
 
 Setting EffectiveConfig::config_value_as_limit(const std::string& field) const {
-  // The generator's processors have default items for these lists, which the field table lacks.
+  // Tempo has default items for these lists of the metrics-generator, but the built-in table of
+  // fields does not record them.
   constexpr std::array lists_with_defaults = {"histogram_buckets", "peer_attributes",
                                               "host_identifiers"};
   Setting setting = value(field);

@@ -10,7 +10,8 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// Returns nullopt for an escaped or nested reference, which is not supported.
+// Replaces each variable between `open` and `close` with its literal value from the pod spec.
+// Returns nullopt if a variable has no such value, or if a reference is escaped or nested.
 std::optional<std::string> expand_literal_variables(std::string_view text, std::string_view open,
                                                     char close, const TempoContainer& process) {
   constexpr std::size_t max_bytes = 512;

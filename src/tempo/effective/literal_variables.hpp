@@ -9,7 +9,7 @@
 
 namespace tempo_admission::tempo {
 
-// Both functions return nullopt unless every variable in `text` has such a value.
+// Both functions return nullopt if `text` has a variable without a literal value in `env`.
 
 // Replaces $(NAME), as the kubelet does in an argument.
 [[nodiscard]] std::optional<std::string> expand_argument_variables(std::string_view text,

@@ -59,9 +59,10 @@ const Setting& Retentions::retention_for_block(const TenantBlock* tenant_block) 
   return retention ? *retention : of_process;
 }
 
-// Returns whether the backend workers, not the compactor, delete old blocks. Tempo 2.8 to 2.10 can
-// run them instead of the compactor if they are a target. The tempo-distributed chart then still
-// renders the compactor's settings, and adds the scheduler's address.
+// Returns whether the backend workers, not the compactor, delete old blocks. That is always so in
+// Tempo 3, and in 2.8 to 2.10 if the workers are a -target. If the targets are unknown, the workers
+// are assumed to run if the file has both the compactor's retention and the scheduler's address.
+// The tempo-distributed chart renders exactly that when the workers are enabled.
 bool EffectiveConfig::workers_apply_retention() const {
   if (version() >= Version::v3_0 || runs(module::backend_worker)) return true;
   const bool is_target_unknown = sources_.containers.empty() && !setting_from_file("target");
@@ -83,8 +84,8 @@ void EffectiveConfig::add_process_retention(Retentions& result) const {
   }
 }
 
-// Returns why the overrides file at `path` may have tenants that the sources lack, or "" if it
-// cannot.
+// Returns why the real overrides file at `path` may have more tenants than are known. Returns "" if
+// all of its tenants are known.
 std::string_view EffectiveConfig::explain_unknown_tenants(const Setting& path) const {
   if (const auto reason = doubt_about(path.field); has_config() && !reason.empty()) return reason;
   if (sources_.overrides == nullptr) return "the tenants' overrides are in another file or object";

@@ -48,8 +48,9 @@ std::string text_of_value(const tempo::FieldValue& value) {
       value.value);
 }
 
-// Returns an unknown setting. Its `text` includes the values of the referenced variables, so that
-// it changes when they do.
+// Returns a `Setting` for a value that is unknown because it contains variables. Its `text`
+// includes the containers' values of those variables, so that changing a variable changes the
+// setting.
 Setting setting_from_environment(std::string text, Position position, Containers containers) {
   const bool has_references = text.find('$') != text.npos;
   std::string values;

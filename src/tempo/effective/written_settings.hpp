@@ -10,18 +10,19 @@
 
 namespace tempo_admission::tempo {
 
-// The containers' environments show whether a value that contains a variable has changed.
+// The functions below take the containers to read their environment variables. A `Setting` that
+// uses a variable then changes whenever the variable's value does.
 using Containers = std::span<const TempoContainer>;
 
 [[nodiscard]] Setting setting_from_value(const FieldValue& value, Containers containers);
 
-// Returns an unknown setting if a variable replaces the field or an enclosing section, and nullopt
-// otherwise.
+// If a ${VARIABLE} stands in place of the field or of an enclosing section, returns a `Setting`
+// whose value is unknown. Otherwise returns nullopt.
 [[nodiscard]] std::optional<Setting> setting_from_placeholders(std::span<const Field> placeholders,
                                                                std::string_view field,
                                                                Containers containers);
 
-// `text` is the value of the field's flag.
+// Returns the setting that a command-line flag gives `field`. `text` is the flag's value.
 [[nodiscard]] Setting setting_from_argument(std::string_view field, std::string_view text,
                                             Containers containers);
 

@@ -17,10 +17,12 @@ bool may_have_yaml_tag(std::string_view text) {
 
 }  // namespace
 
-// The expansion acts only on "${", "$$" and backslashes. But Tempo decodes the overrides file
-// before it expands it, so YAML can spell those characters in other ways: with an escape such as
-// "\x24", in base64 under the tag !!binary, or in UTF-16, which puts a zero byte between them. In
-// tempo.yaml, the expansion also drops all that follows a zero byte.
+// The expansion changes only "${", "$$" and backslashes. But Tempo decodes the overrides file as
+// YAML before it expands it, and YAML can hide those characters:
+//  - in an escape such as "\x24",
+//  - in base64 under the tag !!binary,
+//  - in UTF-16, which puts a zero byte between "$" and "{".
+// A zero byte matters in tempo.yaml too, because the expansion drops everything after it.
 bool may_change_when_expanded(std::string_view text) {
   const auto contains = [text](auto part) { return text.find(part) != std::string_view::npos; };
   if (contains('\\')) return true;

@@ -28,8 +28,9 @@ bool has_same_letters(std::string_view a, std::string_view b) {
 
 }  // namespace
 
-// A finding with `is_about_shape` normally remains an error. An unknown key gets such a code only
-// after may_be_new_field() has ruled out a new field.
+// Errors about the file's structure (`is_about_shape`) normally apply to future releases too. That
+// includes unknown keys, which get such a code only after may_be_new_field() has ruled out a new
+// field.
 bool may_be_relaxed(const FindingInfo& finding) {
   const std::string_view code = finding.code;
   if (!finding.stops_tempo() || code.starts_with("yaml/") || code.starts_with("env/")) return false;

@@ -25,7 +25,8 @@ struct VersionSearch {
   VersionSet lacking_fields = {};
   Misfit least_misfit = {};  // the best fit among the listed versions
 
-  // Returns whether `result` fits the file better than all earlier results, none of which runs it.
+  // Returns whether no version checked so far can run the file, and the version with this `result`
+  // comes closer to running it.
   [[nodiscard]] bool is_better_fit(const FileResult& result) const {
     if (may_run || !result.tempo_runs) return false;
     return *result.tempo_runs || (result.is_complete && misfit_of(result) < least_misfit);
@@ -51,8 +52,8 @@ struct VersionSearch {
     return equivalent_versions;
   }
 
-  // Drops the pending versions that need no check. Returns the depth at which to check the newest
-  // remaining one, or nullopt if none remains.
+  // Drops the pending versions that need no check. Returns how thoroughly to check the newest
+  // remaining version, or nullopt if none remains.
   std::optional<Depth> next_depth(bool is_complete) {
     for (; !pending.empty(); pending.pop_back()) {
       if (pending.back() >= oldest_listed) return Depth::findings;

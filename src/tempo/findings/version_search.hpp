@@ -20,10 +20,10 @@ using ReadAsVersion = std::function<FileResult&(Version version, Depth depth)>;
 // On entry, `result` is the result for `newest`. On return, it also covers `others`, which must be
 // in ascending order. `on_merged` is called each time that another version's findings are merged.
 //
-// If every known version is possible, only the findings of `default_version`, the two versions
-// before it and all later ones are listed, because a file for a current Tempo should not get a
-// warning about each field that an old one lacks. An older version is included if none of those
-// runs the file, and the older one fits it better.
+// If any known version is possible, findings are listed only for recent versions: from two before
+// `default_version` onwards. Otherwise a file for a current Tempo would get a warning for each
+// field that an old Tempo lacks. An older version is listed too if no recent version can run the
+// file and the older one fits it better.
 void search_versions(
     Version newest, const std::vector<Version>& others, FileResult& result,
     const ReadAsVersion& read, const std::function<void()>& on_merged = [] {});

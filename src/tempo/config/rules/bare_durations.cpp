@@ -56,7 +56,8 @@ std::string missing_unit_hint(std::int64_t number, std::string_view default_valu
   return "write " + suggest(number, "s", "seconds") + ", or " + suggest(number, "m", "minutes");
 }
 
-// Checks all durations at or below `node`. The depth of the field table bounds the recursion.
+// Reports each duration without a unit at or below `node`. The recursion is bounded, because it
+// follows the built-in table of Tempo's fields.
 void check_units(const FieldRow& row, yaml::GoNode node, const Path& path,
                  const ConfigReading& reading) {
   if (config_fields().type_of(row).kind == GoKind::duration)
@@ -104,7 +105,8 @@ void check_bare_durations(const std::vector<Stored>& stored, const ConfigReading
   }
 }
 
-// Gives every diagnostic at the position of a unitless duration the hint about the missing unit.
+// If a duration lacks its unit, every other diagnostic about that value gets the same hint to add
+// the unit, because that is the likely cause.
 void advise_units_first(Diagnostics& diagnostics) {
   std::map<Position, std::string> hints;
   for (const Diagnostic& diagnostic : diagnostics)

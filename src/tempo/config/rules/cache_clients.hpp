@@ -15,8 +15,8 @@ struct ClientBlock {
   BlockFields fields;
 };
 
-// `kind` is "redis" or "memcached". A section in storage.trace is included only if
-// storage.trace.cache selects it.
+// Returns the sections that configure a cache of this `kind`: "redis" or "memcached". A section in
+// `storage.trace` is included only if `storage.trace.cache` selects it.
 [[nodiscard]] std::vector<ClientBlock> cache_clients(const ConfigReading& reading,
                                                      std::string_view kind);
 

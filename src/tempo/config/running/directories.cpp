@@ -1,5 +1,5 @@
 // Checks the directories that Tempo writes to. Reports those that are on a read-only file system,
-// that Tempo's user may not write, or that miss the container's persistent volume.
+// that Tempo's user may not write, or that are outside the container's persistent volume.
 #include "tempo_admission/tempo/directories.hpp"
 
 #include <algorithm>
@@ -88,8 +88,9 @@ std::string configured_directory(const TempoContainer& container, const Director
                                                                          : directory;
 }
 
-// Returns the innermost file system that contains `directory`. Returns nullopt for /dev, which
-// every container can write, and if a mount path has a variable, which could match anything.
+// Returns the innermost file system that contains `directory`. Returns nullopt if the directory
+// should not be checked: it is below /dev, which every container can write, or a mount path has a
+// variable and so could match it.
 std::optional<FileSystem> find_file_system(const std::string& directory,
                                            const TempoContainer& container) {
   FileSystem deepest;
@@ -127,7 +128,8 @@ std::string suggested_mount_path(const std::string& directory) {
                                                      : directory;
 }
 
-// `mount` is the path of the read-only file system, and `path` is the field that sets `directory`.
+// Builds the message for a `directory` on the read-only file system at `mount`. `path` is the
+// tempo.yaml field that sets the directory.
 Message read_only_message(const std::string& directory, const std::string& mount,
                           std::string_view path) {
   const auto alternative = ", or set " + in_quotes(path) + " to a directory on one";
@@ -187,7 +189,7 @@ void check_read_only(const DirectoryRow& row, const DataDirectories& data_direct
   for (const auto& [problem, names] : containers_by_problem) {
     const auto& [directory, mount, stops_tempo] = problem;
     FindingInfo info = code::manifest_read_only_path;
-    info.cause = Cause::missing;  // In a partial installation, an unknown part may add a volume.
+    info.cause = Cause::missing;  // If some inputs are unknown, they may add the missing volume.
     if (!stops_tempo) info.effect = Effect::warning;
     auto message = read_only_message(directory, mount, row.path);
     const auto later_failure =
@@ -220,11 +222,12 @@ WriteObstacle find_write_obstacle(std::string_view user, const DataDirectory& da
   // Without a mount, the user can write only below a directory that the image makes writable.
   if (!is_mounted(file_system))
     return writable_ancestor.empty() ? WriteObstacle::image : WriteObstacle::none;
-  // A new Docker volume copies its owners from the image, so it must contain a writable directory.
+  // A new Docker volume copies its owners from the image. So the user can write to it only if the
+  // image has a directory for that user at or below the mount path.
   if (file_system.owner == FileSystem::Owner::as_in_image &&
       !writable_ancestor.starts_with(file_system.path))
     return WriteObstacle::volume;
-  // A writable volume below Tempo's home is still unreachable if the user may not enter the home.
+  // A writable volume below /var/tempo is still unreachable if the user may not enter /var/tempo.
   const auto home = find_file_system(std::string(tempo_home_directory), *data_directory.container);
   const bool is_below_image_home =
       file_system.path.starts_with(tempo_home_directory) && home && !is_mounted(*home);
@@ -325,9 +328,9 @@ bool looks_like_trace_volume(const FileSystem& volume, const TempoContainer& con
               .starts_with(mount_path);
 }
 
-// Returns the persistent volume that the directory was probably intended to be on, or null. A
-// directory with a dedicated emptyDir is assumed to be deliberate if the volume is already used for
-// another of Tempo's directories.
+// Returns the persistent volume that the directory was probably meant to be on, or null if there is
+// none. Also returns null if the choice looks deliberate: the directory has its own emptyDir, while
+// the volume already holds another of Tempo's directories.
 const FileSystem* find_intended_volume(const DataDirectory& data_directory,
                                        const DataDirectories& data_directories) {
   if (!data_directory.file_system.volume.empty() ||

@@ -58,7 +58,8 @@ TempoFlag find_tempo_flag(std::string_view name) {
 }
 
 std::string unknown_flag_hint(const TempoFlag& flag, Version version) {
-  // The text after a space is a value, which may be a credential, so it is not quoted.
+  // A space means that the flag and its value were written as one argument. The hint does not
+  // repeat the value, which may be a credential.
   if (flag.name.find(' ') != flag.name.npos) return "write '=' between the flag and its value";
   constexpr std::string_view v2_compaction_prefix = "compaction.compaction.";
   if (const auto at = flag.name.rfind(v2_compaction_prefix);
@@ -193,8 +194,10 @@ std::vector<FlagError> find_flag_errors(const ConfigSettings& settings) {
   return errors;
 }
 
-// Describes the effect of a non-flag word after the flag `previous`, or returns nullopt if it has
-// none. The word is quoted only if it is a boolean, because it may be a misplaced credential.
+// Returns the error caused by a word that is not a flag and follows the flag `previous`, as in
+// "-flag false". Go stops parsing there and ignores `ignored_flags`. Returns nullopt if the word
+// does no harm. The message repeats the word only if it is a boolean, because anything else may be
+// a credential.
 std::optional<FlagError> stray_word_error(const PassedFlag& previous,
                                           const std::vector<std::string>& ignored_flags,
                                           const TempoContainer& container) {
@@ -220,7 +223,8 @@ std::optional<FlagError> stray_word_error(const PassedFlag& previous,
                     hint}};
 }
 
-// Finds the flags that Tempo silently ignores. The search ends at a flag that prevents the start.
+// Finds the flags that Tempo silently ignores. The search ends at an unknown or invalid flag,
+// because Tempo would then not start at all.
 std::vector<FlagError> find_ignored_arguments(const TempoContainer& container, Version version) {
   std::vector<FlagError> errors;
   std::vector<std::string> after_stray_word;

@@ -19,12 +19,12 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// Facts about the metrics-generator, as bits of a mask. `remote_write` and the paths mean that the
-// field is set.
+// Facts about the metrics-generator, as bits of a mask. `storage_path`, `remote_write` and
+// `traces_path` each mean that tempo.yaml sets that field.
 namespace generator_fact {
 constexpr unsigned started = 1U;             // Some target starts it.
 constexpr unsigned not_deployed = 1U << 1U;  // No container runs it.
-constexpr unsigned own_target = 1U << 2U;    // It is a target itself, so a missing path is fatal.
+constexpr unsigned own_target = 1U << 2U;    // It is named in -target, so a missing path is fatal.
 constexpr unsigned storage_path = 1U << 3U;
 constexpr unsigned remote_write = 1U << 4U;
 constexpr unsigned traces_path = 1U << 5U;
@@ -37,7 +37,8 @@ constexpr std::string_view generator_path = "metrics_generator.storage.path";
 constexpr std::string_view remote_write_path = "metrics_generator.storage.remote_write";
 constexpr std::string_view traces_path = "metrics_generator.traces_storage.path";
 
-// A misconfiguration, which applies if the facts match all three masks.
+// A misconfiguration of the metrics-generator. It applies if the `generator_fact` bits include all
+// of `all_of`, at least one of `any_of`, and none of `none_of`.
 struct IdleGeneratorRule {
   unsigned all_of;
   unsigned any_of;

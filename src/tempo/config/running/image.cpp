@@ -26,7 +26,8 @@ constexpr auto non_busybox_programs =
     std::to_array<std::string_view>({"bash", "curl", "grpc-health-probe", "grpc_health_probe",
                                      "grpcurl", "jq", "python", "python3", "tempo", "tempo-cli"});
 
-// /home/ is included because a user may own a directory below it.
+// Directories that any user is assumed to be able to write. /home/ is included because the user may
+// own a directory below it.
 constexpr auto world_writable_directories =
     std::to_array<std::string_view>({"/tmp/", "/var/tmp/", "/home/"});
 

@@ -13,15 +13,16 @@ namespace tempo_admission::tempo {
 // All directories in this file are absolute, and end with one slash.
 inline constexpr std::string_view tempo_home_directory = "/var/tempo/";
 
-// Returns true only if the image of every patch release that `version` covers lacks `program`,
-// which is a path or a name to look up in PATH.
+// Returns whether `program` is certainly missing from Grafana's image. If `version` stands for
+// several patch releases, it must be missing from all of them. `program` is a path, or a name to
+// look up in PATH.
 [[nodiscard]] bool image_lacks(std::string_view program, Version version);
 
 // Returns the container's numeric user ID, or an empty string if the user is root or unknown.
 [[nodiscard]] std::string unprivileged_user_of(const TempoContainer& container, Version version);
 
-// Returns the image's directory that `user` may write and that is or contains `directory`. Returns
-// an empty string if there is none.
+// Returns the directory in the image that `user` may write and that contains (or is) `directory`,
+// such as "/tmp/". Returns an empty string if there is none.
 [[nodiscard]] std::string_view find_writable_ancestor(std::string_view directory,
                                                       std::string_view user, Version version);
 

@@ -21,7 +21,7 @@ double ballast_bytes_of(const TempoContainer& container) {
   return yaml::parse_go_float(container.value_of("mem-ballast-size-mbs")).value_or(0) * mebibyte;
 }
 
-// With either variable, Go may collect before the garbage reaches the limit.
+// With GOMEMLIMIT or GOGC, Go may collect garbage before the container reaches its memory limit.
 bool tunes_garbage_collector(const TempoContainer& container) {
   return container.environment.contains("GOMEMLIMIT") || container.environment.contains("GOGC");
 }

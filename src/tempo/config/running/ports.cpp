@@ -102,7 +102,8 @@ class PortCheck {
     no_span_can_arrive_ = no_span_can_arrive(receivers);
     has_only_udp_ = receivers.is_whole && !receivers.reads_kafka &&
                     std::ranges::all_of(receivers.listeners, is_udp);
-    // The `tempo` chart opens both UDP ports by default. Its overrides path identifies the chart.
+    // The `tempo` chart enables both Jaeger UDP receivers by default, so they are not the user's
+    // mistake. That chart is recognized by its path for the overrides file.
     is_udp_chart_default_ =
         std::ranges::count_if(receivers.listeners, is_udp) == 2 &&
         reading_.text("overrides.per_tenant_override_config") == "/conf/overrides.yaml" &&
@@ -147,8 +148,8 @@ class PortCheck {
            std::ranges::any_of(reading_.settings().containers, is_lone_distributor);
   }
 
-  // An empty `jaeger` is accepted if another receiver listens. Some charts require that key, so
-  // leaving it empty is the only way to close its ports.
+  // Reports receivers without protocols. An empty `jaeger` is accepted if another receiver listens:
+  // some charts require that key, so leaving it empty is the only way to close its ports.
   void check_empty_receivers(const Receivers& receivers) const {
     for (const Listener& receiver : receivers.without_protocols) {
       const bool is_otlp = receiver.default_port == default_otlp_grpc_port;
@@ -272,9 +273,9 @@ class PortCheck {
                : ", or localhost:" + port + " if the senders run beside Tempo";
   }
 
-  // Reports a receiver that listens only on localhost. An explicit "localhost", or a single binary
-  // without configured receivers, may be intended, so these are reported only if the port is
-  // exposed.
+  // Reports a receiver that listens only on localhost. That may be intended if the user wrote the
+  // endpoint, or configured no receivers at all. In those two cases, it is reported only if a
+  // Service or similar exposes the port.
   void check_loopback(const Listener& listener, const Address& address) const {
     // The `tempo` chart always renders an empty `opencensus` receiver and exposes its port.
     if (last_of(listener.path) == "opencensus" && !listener.endpoint) return;
@@ -302,8 +303,9 @@ class PortCheck {
     report_listener(code::config_unreachable_receiver, listener, message);
   }
 
-  // Reports a distributor that has only Tempo's default receivers (those without a `key`), all on
-  // localhost. If a Service targets one of their ports, that is reported instead.
+  // Reports a distributor that no other pod can send spans to, because it has only Tempo's default
+  // receivers, which listen on localhost. (A default receiver has no `key`.) If a Service targets
+  // one of their ports, other checks report that instead.
   void check_missing_receivers(const Receivers& receivers) const {
     const auto is_unused_default = [&](const Listener& listener) {
       return !listener.key && parse_listen_address(listener, reading_.version()).is_loopback() &&
@@ -330,9 +332,9 @@ class PortCheck {
         report_);
   }
 
-  // Reports an exposed HTTP port on which Tempo does not listen. Charts also expose the ports of
-  // disabled receivers and sidecars, so only the usual HTTP ports are checked here, and OTLP's in
-  // check_otlp_port().
+  // Reports a Service that targets one of Tempo's usual HTTP ports while Tempo listens on another.
+  // Other ports are skipped, because charts also expose those of disabled receivers and sidecars.
+  // The OTLP ports are checked in check_otlp_port().
   void check_http_port(const ExposedPort& port, const TempoContainer& container) const {
     if (!is_usual_http_port(port.number) || closed_probed_ports_.contains(port.number)) return;
     const bool has_flag = container.may_set(http_port_flag);
@@ -351,7 +353,8 @@ class PortCheck {
               report_);
   }
 
-  // A receiver with an unknown endpoint may listen on any port, except the usual HTTP ports.
+  // Returns false only if the container certainly does not listen on `port`. A receiver with an
+  // unknown endpoint is assumed to use any port except Tempo's usual HTTP ports.
   [[nodiscard]] bool may_listen_on(std::int64_t port, const TempoContainer& container) const {
     const auto may_equal_port = [&](std::string_view flag, std::string_view path) {
       return effective_port(container, flag, path, reading_).value_or(port) == port;
@@ -364,8 +367,9 @@ class PortCheck {
            may_equal_port("memberlist.bind-port", "memberlist.bind_port");
   }
 
-  // The components of a Helm release share their probes, so each closed port is reported only once.
-  // The finding also mentions a Service that targets the port.
+  // Reports probes that connect to a port on which Tempo does not listen. The components of a Helm
+  // release share their probes, so each port is reported only once. The finding also mentions a
+  // Service that targets the port.
   void check_probed_ports() {
     for (const TempoContainer& container : reading_.settings().containers)
       for (const ProbedPort& port : container.probed_ports)

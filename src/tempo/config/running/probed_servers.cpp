@@ -37,8 +37,8 @@ class ProbedServer {
   ProbedServer(std::string_view block, const ConfigReading& reading)
       : block_(block), reading_(reading) {}
 
-  // Returns why the probe fails, or nullopt. The loopback address is checked last, because a
-  // sidecar may forward to it, and that uncertain problem must not hide a certain one.
+  // Returns why the probe fails, or nullopt. A server that listens only on localhost is checked
+  // last: a sidecar may forward the probe there, so that failure is less certain than the others.
   [[nodiscard]] std::optional<ProbeFailure> find_failure(const ProbedPort& port,
                                                          bool may_get_sidecar) const {
     const auto unless_sidecar = [&](Detail detail) {
@@ -73,7 +73,8 @@ class ProbedServer {
     return std::string(block_) + '.' + std::string(field);
   }
 
-  // Returns an empty string for a value with a variable, because the variable may be empty.
+  // Returns the value of a field in this server's section, or an empty string if it is not set. A
+  // value with a variable counts as not set, because the variable may be empty.
   [[nodiscard]] std::string_view field_text(std::string_view field) const {
     const auto node = reading_.node(field_path(field));
     if (!node || node.is_null()) return {};
@@ -92,8 +93,8 @@ class ProbedServer {
                      {"RequireAndVerifyClientCert", "RequireAnyClientCert", "RequireClientCert"});
   }
 
-  // A weaker client_auth_type would let the probe pass too, but it would also admit every other
-  // client, so the hint never suggests it.
+  // The hint never suggests a weaker `client_auth_type`. That would let the probe pass, but would
+  // also admit every other client without a certificate.
   [[nodiscard]] ProbeFailure client_certificate_failure(Detail detail) const {
     const std::string tcp_probes = "replace httpGet with tcpSocket in every probe";
     return {.field = field_path("http_tls_config.client_auth_type"),
@@ -113,8 +114,8 @@ class ProbedServer {
             .hint = "set httpGet.scheme to HTTPS in every probe"};
   }
 
-  // Returns whether `path` is reachable despite http_path_prefix. With a prefix, the main server
-  // moves its metrics below it, and does not serve /ready at all.
+  // Returns whether the server answers at `path`, given its `http_path_prefix`. With a prefix, the
+  // main server serves /metrics only below that prefix, and does not serve /ready at all.
   [[nodiscard]] bool serves_path(std::string_view path) const {
     const std::string_view prefix = field_text("http_path_prefix");
     if (prefix.empty() || prefix == "/") return true;

@@ -11,11 +11,12 @@
 
 namespace tempo_admission::tempo {
 
-// Reports each cause only once, because the components of a Helm release share their probes.
+// Reports probes that reach Tempo's port but still fail, for example because of TLS. Each cause is
+// reported only once, because the components of a Helm release share their probes.
 void check_probed_servers(const StartReport& report);
 
-// Builds the message for a failing probe. `problem` completes the sentence "the PROBE of CONTAINER
-// ...".
+// Builds the message for a failing probe, such as "the readinessProbe of Deployment 'tempo'
+// PROBLEM", where PROBLEM is `problem`.
 [[nodiscard]] Message build_probe_message(const ProbedPort& port, const TempoContainer& container,
                                           const std::string& problem, Detail detail);
 

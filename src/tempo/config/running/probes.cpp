@@ -39,8 +39,8 @@ bool is_shell(std::string_view program) {
   return is_one_of(program.substr(program.rfind('/') + 1), {"sh", "ash", "bash"});
 }
 
-// Splits the script of `sh -c SCRIPT` into words. Returns no words unless a failure of its first
-// command makes the whole script fail.
+// Returns the words of SCRIPT in `sh -c SCRIPT`, so that its first command can be checked. Returns
+// nothing if the script could succeed although that command fails, as in "curl ... || true".
 std::vector<std::string> first_command_of_script(const std::vector<std::string>& words) {
   if (words.size() < 3 || !is_shell(words[0]) || words[1] != "-c") return {};
   const std::string& script = words[2];

@@ -17,8 +17,9 @@ namespace {
 
 using enum Shape;
 
-// since_N holds the Tempo releases that have at least version 0.N of the Collector. Patch releases
-// of 2.9 and 2.10 upgraded straight to the Collector of Tempo 3.0.
+// `since_N` holds the Tempo releases that are built with version 0.N of the OpenTelemetry
+// Collector, or a later one. Some patch releases of Tempo 2.9 and 2.10 jumped to the Collector of
+// Tempo 3.0.
 constexpr VersionSet all = VersionSet::all();
 constexpr VersionSet since_97 = VersionSet::since(Version::v2_5);
 constexpr VersionSet since_116 = VersionSet::since(Version::v2_7);
@@ -37,7 +38,8 @@ struct Row {
   std::string_view removal_hint = {};
 };
 
-// The rows of a block must come before any row that includes the block.
+// A row with empty `names` copies the fields of another block, so that block's rows must come
+// first.
 constexpr auto rows = std::to_array<Row>({
     {switchable, flag, "enabled", since_150},
     {dialer, duration, "timeout"},

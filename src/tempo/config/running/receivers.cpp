@@ -42,8 +42,9 @@ bool has_strict_type(Shape shape, const yaml::Scalar& value) {
   return !is_boolean && (is_text || !go_float(value));  // for a list, a string is split at commas
 }
 
-// Before Tempo 2.7, scalars are converted to the field's type. Then the only string rejected here
-// for a number is a size such as "4MB", which is the likely mistake.
+// Returns whether the Collector accepts the scalar for a field of this type. Before Tempo 2.7, it
+// converts scalars to the field's type. For those versions, a number field rejects here only the
+// likely mistake: a size with a unit, such as "4MB".
 bool fits_scalar(Shape shape, const yaml::Scalar& value, Version version) {
   const auto* text = std::get_if<std::string>(&value);
   if (text != nullptr && shape == Shape::duration) return parse_go_duration(*text).has_value();
@@ -51,7 +52,7 @@ bool fits_scalar(Shape shape, const yaml::Scalar& value, Version version) {
   return text == nullptr || shape != Shape::number || text->find_first_of("GMKgmk") == text->npos;
 }
 
-// `node` must not be a YAML null.
+// Returns whether the node has the type that `shape` requires. `node` must not be a YAML null.
 bool fits_shape(Shape shape, GoNode node, Version version) {
   if (shape == Shape::anything) return true;
   if (is_block_shape(shape)) return node.kind() == NodeKind::mapping;
@@ -96,7 +97,8 @@ class ReceiverReader {
  public:
   explicit ReceiverReader(const ConfigReading& reading) : reading_(reading) {}
 
-  // The depth of the field table bounds the recursion.
+  // Checks the entries of `mapping`. The recursion is bounded, because it follows the built-in
+  // table of receiver fields.
   void read_block(Shape block, GoNode mapping, const Path& path) {
     const BlockFields fields(mapping);
     for (const auto& entry : fields.entries()) {
@@ -173,8 +175,9 @@ class ReceiverReader {
     });
   }
 
-  // Reports a field that this version lacks. If only some of its patch releases lack the field, the
-  // finding is a warning. Returns false if the field is certainly absent.
+  // Reports a field that this Tempo version lacks. The version may stand for several patch
+  // releases; if only some of them lack the field, the finding is a warning. Returns whether the
+  // field may exist.
   bool check_field_version(Shape block, const ReceiverField& field, GoNode key, const Path& path) {
     const auto version = reading_.version();
     const auto holds = field.versions.holds_for(version);

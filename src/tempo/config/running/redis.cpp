@@ -1,6 +1,6 @@
-// Reports Redis settings with which Tempo starts but cannot use the cache. Up to 3.0, the number of
-// addresses selects a single server or a cluster. Since 3.1, only `single_node` does
-// (pkg/cache/redis_client.go).
+// Reports Redis settings with which Tempo starts but cannot use the cache. Up to Tempo 3.0, one
+// address means a single server, and several mean a cluster. Since 3.1, Tempo assumes a cluster
+// unless `single_node` is set (pkg/cache/redis_client.go).
 #include <algorithm>
 #include <array>
 #include <string_view>
@@ -20,8 +20,9 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// A cluster may have a single address too, so a cluster-only option also counts as a choice of
-// mode.
+// Returns whether the user has chosen between a single server and a cluster, by setting
+// `single_node` or an option that only a cluster has. A single address proves nothing, because a
+// cluster may have just one.
 bool has_explicit_redis_mode(const BlockFields& redis) {
   constexpr auto cluster_options =
       std::to_array<std::string_view>({"route_by_latency", "route_randomly", "read_only"});

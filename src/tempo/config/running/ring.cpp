@@ -67,9 +67,9 @@ void check_join_members(const StartReport& report) {
       report);
 }
 
-// A write needs a majority of the replication factor, except that one ingester suffices for a
-// factor of 2 (pkg/ring/ring.go). A single binary is skipped, because its private ring has a factor
-// of 1.
+// Reports too few ingesters for the replication factor. A write needs a majority of its replicas,
+// such as 2 of 3, but for a factor of 2 one ingester suffices (pkg/ring/ring.go). A single binary
+// is skipped, because its private ring has a factor of 1.
 void check_quorum(const StartReport& report) {
   constexpr std::string_view path = "ingester.lifecycler.ring.replication_factor";
   const auto& reading = report.reading();
@@ -94,7 +94,8 @@ void check_quorum(const StartReport& report) {
       report);
 }
 
-// The target `all` keeps its rings in memory, regardless of tempo.yaml (cmd/tempo/main.go).
+// Reports a single binary with several replicas. They cannot find each other, because the target
+// `all` keeps its rings in memory, regardless of tempo.yaml (cmd/tempo/main.go).
 void check_single_binary_replicas(const StartReport& report) {
   const auto& reading = report.reading();
   for (const TempoContainer& container : reading.settings().containers)
@@ -110,8 +111,8 @@ void check_single_binary_replicas(const StartReport& report) {
           report);
 }
 
-// The hint never suggests fewer block-builders, because the files do not show whether the
-// partitions of former live-stores still receive traces.
+// Builds the message for a wrong number of block-builders. The hint never suggests removing any,
+// because the Kafka partitions of removed live-stores may still receive traces.
 Message block_builders_message(std::int64_t live_stores, std::int64_t needed,
                                std::int64_t builders) {
   const std::string counts = std::to_string(live_stores) + " live-stores need " +
@@ -157,9 +158,9 @@ void check_builder_has_partitions(const StartReport& report) {
       report);
 }
 
-// A live-store reads the Kafka partition that matches its ordinal, so with several zones only the
-// largest counts. A block-builder reads partitions_per_instance partitions
-// (modules/blockbuilder/config.go).
+// Checks that the numbers of Kafka partitions, live-stores and block-builders match. A live-store
+// reads the partition that matches its ordinal, so with several zones only the largest zone counts.
+// A block-builder reads `partitions_per_instance` partitions (modules/blockbuilder/config.go).
 void check_partitions(const StartReport& report) {
   constexpr std::string_view topic_partitions_path =
       "ingest.kafka.auto_create_topic_default_partitions";

@@ -18,8 +18,9 @@
 
 namespace tempo_admission::tempo {
 
-// Runs every rule. If Tempo rejects the file, the rules for the generator, rings, storage, trace
-// size and variables are skipped, because a setting that seems missing may just be misspelled.
+// Runs every rule in this header. If Tempo would refuse to load the file, the rules for the
+// generator, rings, storage, trace size and variables are skipped. They look for missing settings,
+// which may then just be misspelled.
 void check_config_running(yaml::GoNode root, const ConfigReading& reading);
 
 // A server that a receiver starts: one protocol of OTLP or Jaeger, or Zipkin.
@@ -44,7 +45,7 @@ struct Receivers {
 // Reads distributor.receivers, and reports anything that the Collector's decoder would reject.
 [[nodiscard]] Receivers read_receivers(const ConfigReading& reading);
 
-// The rules, by subject.
+// Each of these functions checks one topic. check_config_running() calls them all.
 void check_listeners(const Receivers& receivers, const StartReport& report);
 void check_generator(const StartReport& report);
 void check_redis(const StartReport& report);

@@ -24,7 +24,8 @@ struct RequiredStorageField {
   std::string_view backend;  // the backend that requires the field; empty for `backend` itself
   std::string_view field;
   std::string_view hint;
-  // If true, storage.trace requires the field too, and has a flag with the same name as its path.
+  // If true, the field is also required in `storage.trace`, and not only for user-configurable
+  // overrides. There it can also be set by a flag that is named like its path.
   bool applies_to_traces = true;
 };
 
@@ -46,7 +47,8 @@ bool looks_like_complete_config(const ConfigValues& values) {
   return std::ranges::any_of(blocks, [&](const char* path) { return values.mentions(path); });
 }
 
-// Returns false for an explicitly empty backend or section, which the startup rules already report.
+// Returns whether the selected backend needs the field, and `block` does not set it. An explicitly
+// empty backend or section does not count, because the startup rules already report it.
 bool is_storage_field_missing(const RequiredStorageField& row, const std::string& block,
                               const ConfigReading& reading) {
   const auto path = block + std::string(row.field);
@@ -62,7 +64,8 @@ std::string storage_field_hint(const RequiredStorageField& row, std::string_view
   return std::string(row.hint).append(row.hint.ends_with('/') ? directory : "");
 }
 
-// No flags can set these fields. Source: modules/overrides/userconfigurable/client/client.go.
+// Reports missing settings in the storage for user-configurable overrides. No flags can set these
+// fields. Source: modules/overrides/userconfigurable/client/client.go.
 void check_overrides_storage(const StartReport& report) {
   const auto& reading = report.reading();
   if (!report.scene().runs(module::overrides) || !report.scene().has_user_overrides()) return;
@@ -119,8 +122,9 @@ void check_scheduler_retention(const StartReport& report) {
   const auto scheduler_value =
       reading.duration(scheduler_retention_path);  // nullopt for a variable
   const auto worker_value = reading.duration(worker_retention_path);
-  // If the worker has its own value, only a longer retention on the scheduler counts as intended,
-  // and not if it is Tempo's default (336h) or the chart's (48h).
+  // Decide whether the user meant the scheduler's retention to apply. That is assumed if the
+  // worker's is not set. Otherwise the scheduler's must be longer, and must not be just Tempo's
+  // default (336h) or the chart's (48h).
   const bool is_intended = !reading.node(worker_retention_path) ||
                            (scheduler_value > worker_value && scheduler_value != 336 * hour &&
                             scheduler_value != 48 * hour);

@@ -48,8 +48,8 @@ void check_variables(yaml::GoNode root, const ConfigReading& reading) {
   std::vector<std::string_view> names;
   for (const TempoContainer& container : reading.settings().containers)
     if (!container.enables("config.expand-env")) names.emplace_back(container.name);
-  // If the caller says that Tempo expands variables although no container has the flag, trust the
-  // caller over the manifests.
+  // If the settings say that Tempo expands variables, but no container has -config.expand-env,
+  // trust the settings over the manifests.
   const bool is_overruled =
       reading.settings().expand_env && names.size() == reading.settings().containers.size();
   if (names.empty() || is_overruled) return;

@@ -27,7 +27,8 @@ constexpr const char* sasl_credentials_hint =
     "set both, or remove the line; the flag -ingest.sasl-password can take the password from a "
     "Secret";
 
-// Checks one client's settings. `modules` create the client, and `versions` validate its settings.
+// Checks the settings of one Kafka or Redis client. `modules` are the Tempo modules that create the
+// client, and `versions` are the releases that refuse invalid settings.
 struct ClientChecker {
   const ClientBlock& block;
   Modules modules;
@@ -41,7 +42,8 @@ struct ClientChecker {
     return !block.fields.text(name).empty() || has_flag_for(name);
   }
 
-  // Skips a field that contains a variable, because the variable may or may not be empty.
+  // Reports that the field `name` contradicts another. A field with a variable is not reported,
+  // because the variable may be empty.
   void report_conflict(std::string_view name, const std::string& problem,
                        const std::string& hint) const {
     const auto node = block.fields.last(name);
@@ -160,7 +162,8 @@ void check_start_clients(StartReport& report) {
   const StartScene& scene = report.scene();
   if (scene.runs(module::distributor) && scene.has_kafka()) check_kafka(report);
   if (!scene.runs(module::store) || !since_3_1.contains(report.reading().version())) return;
-  // The release notes of 3.1 confirm this check, and no older version has the fields.
+  // The release notes of Tempo 3.1 confirm that it validates these TLS fields. No older version has
+  // them, so the finding applies to all versions.
   for (const ClientBlock& redis : cache_clients(report.reading(), "redis"))
     ClientChecker{redis, module::store, VersionSet::all(), report}.check_tls();
 }

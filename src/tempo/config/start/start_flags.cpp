@@ -13,9 +13,9 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// These are kept out of `field_flags`, because a policy's limit on a field in that table also
-// applies to its flag. For example, forbidding a password in the file must not forbid the flag that
-// takes it from a Secret.
+// More flags that override fields, needed only by the startup checks. They are kept out of
+// `field_flags`, because a policy that restricts a field in that table also restricts its flag. For
+// example, forbidding a password in the file must not forbid the flag that takes it from a Secret.
 constexpr auto startup_field_flags = std::to_array<FieldFlag>({
     {"querier.frontend_worker.frontend_address", "querier.frontend-address", module::querier},
     {"server.http_listen_port", "server.http-listen-port", module::server},
@@ -49,7 +49,8 @@ bool is_flag_set_wherever_used(const FieldFlag& row, const ConfigReading& readin
 
 bool is_left_to_flag(std::string_view field, const ConfigReading& reading) {
   if (reading.settings().containers.empty()) return false;
-  // Kafka's fields have flags with matching names. The rules cover only the distributor's checks.
+  // The flag for `ingest.kafka.a_b` is -ingest.a-b. Only the distributor's flags matter, because
+  // the startup rules check only its Kafka client.
   if (constexpr std::string_view kafka = "ingest.kafka."; field.starts_with(kafka)) {
     std::string flag = "ingest." + std::string(field.substr(kafka.size()));
     std::ranges::replace(flag, '_', '-');

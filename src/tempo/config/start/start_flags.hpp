@@ -1,5 +1,5 @@
-// Finds the tempo.yaml fields that a flag overrides. Their values in the file do not show whether
-// Tempo starts.
+// Finds the tempo.yaml fields that a flag overrides. A bad value in such a field does not prevent
+// Tempo from starting, because Tempo uses the flag's value.
 #pragma once
 
 #include <string_view>
@@ -8,8 +8,8 @@
 
 namespace tempo_admission::tempo {
 
-// Returns true if every known container that uses the field sets its flag, or may set it. Returns
-// false if there is no such container, as when a file is checked on its own.
+// Returns whether a flag may override the field in every container that uses the field. Returns
+// false if no such container is known, as when a file is checked on its own.
 [[nodiscard]] bool is_left_to_flag(std::string_view field, const ConfigReading& reading);
 
 }  // namespace tempo_admission::tempo

@@ -26,7 +26,8 @@ bool is_word_character(char c) {
   return is_letter(c) || is_digit(c) || c == '_';
 }
 
-// Accepts a classic label name that may contain $1, $name and ${name}, which refer to regex groups.
+// Returns whether `text` is a classic (ASCII) Prometheus label name. It may also refer to regex
+// groups as $1, $name or ${name}.
 bool is_label_template(std::string_view text) {
   if (text.empty() || is_digit(text.front())) return false;
   while (!text.empty()) {
