@@ -28,14 +28,14 @@ constexpr std::string_view chart_label = "helm.sh/chart";
 // Describes the exact YAML text that a chart renders for Tempo's ConfigMap. Most releases of the
 // charts hash that whole text. The two layouts below follow templates/configmap-tempo.yaml of the
 // charts tempo and tempo-distributed.
-struct ChartLayout {
+struct RenderedConfigMapLayout {
   std::string_view first_key;  // The key that precedes tempo.yaml in `data`.
   std::string_view prefix;     // The text before "apiVersion".
   std::string_view between_files;
   bool has_namespace_last;  // The namespace follows the labels, and is quoted.
 };
 
-constexpr auto chart_layouts = std::to_array<ChartLayout>({
+constexpr auto chart_layouts = std::to_array<RenderedConfigMapLayout>({
     {.first_key = "overrides.yaml", .prefix = "", .between_files = "", .has_namespace_last = false},
     {.first_key = "tempo-query.yaml",
      .prefix = "\n",
@@ -65,7 +65,7 @@ std::string format_label_line(std::string_view key, std::string_view value) {
 // standard labels, and once with the extra labels too. Both are needed, because an extra label is
 // in the checksum only if it came from the user's values, and not from a tool that added it later.
 // The labels of Flux and Argo CD are always added later, so they are left out.
-std::vector<std::string> render_label_variants(const kube::StringMap& labels) {
+std::vector<std::string> render_possible_label_blocks(const kube::StringMap& labels) {
   std::string chart_lines;
   for (const std::string_view key : standard_chart_labels)
     chart_lines += format_label_line(key, labels.find(key).value_or(""));
@@ -90,8 +90,9 @@ std::string format_literal_block(const kube::Object& config_map, std::string_vie
 }
 
 // Returns the text of the rendered ConfigMap up to the key `data`.
-std::string render_header(const kube::Object& config_map, const ChartLayout& layout,
-                          const std::string& labels) {
+std::string render_config_map_header(const kube::Object& config_map,
+                                     const RenderedConfigMapLayout& layout,
+                                     const std::string& labels) {
   const std::string namespace_name(config_map.namespace_name());
   const std::string first_lines =
       std::string(layout.prefix) +
@@ -104,14 +105,15 @@ std::string render_header(const kube::Object& config_map, const ChartLayout& lay
 
 // Appends each YAML text that the chart may have rendered for this ConfigMap. Each is added with
 // two endings, because tempo.yaml in the user's values may or may not end with a line break.
-void add_rendered_variants(const kube::Object& config_map, const ChartLayout& layout,
-                           std::vector<std::string>& candidates) {
+void add_possible_config_map_yamls(const kube::Object& config_map,
+                                   const RenderedConfigMapLayout& layout,
+                                   std::vector<std::string>& candidates) {
   const std::string data = "data:\n" + format_literal_block(config_map, layout.first_key) +
                            std::string(layout.between_files) +
                            format_literal_block(config_map, "tempo.yaml");
-  for (const std::string& labels : render_label_variants(config_map.labels()))
+  for (const std::string& labels : render_possible_label_blocks(config_map.labels()))
     for (const char* ending : {"", "    \n"})
-      candidates.push_back(render_header(config_map, layout, labels) + data + ending);
+      candidates.push_back(render_config_map_header(config_map, layout, labels) + data + ending);
 }
 
 // Returns the ConfigMap's `data` as Helm's toYaml writes it. Releases of tempo-distributed since
@@ -164,10 +166,11 @@ std::vector<std::string> compute_possible_checksums(const kube::Object& config_m
   // The operator hashes tempo.yaml alone. Source: its internal/manifests/config/configmap.go.
   if (annotation == policy::operator_checksum_annotation) return {crypto::sha256_hex(*config)};
   std::vector<std::string> candidates{render_data_like_helm(config_map)};
-  const auto* const layout = std::ranges::find_if(chart_layouts, [&](const ChartLayout& candidate) {
-    return config_map.data().contains(candidate.first_key);
-  });
-  if (layout != chart_layouts.end()) add_rendered_variants(config_map, *layout, candidates);
+  const auto* const layout =
+      std::ranges::find_if(chart_layouts, [&](const RenderedConfigMapLayout& candidate) {
+        return config_map.data().contains(candidate.first_key);
+      });
+  if (layout != chart_layouts.end()) add_possible_config_map_yamls(config_map, *layout, candidates);
   for (std::string& text : candidates) text = crypto::sha256_hex(text);
   return candidates;
 }

@@ -35,8 +35,8 @@ Kind kind_of(const kube::AdmissionRequest& request) {
 // Returns a `Rollout`, which collects the findings about a workload or operator resource. Returns
 // nullopt if there is nothing to check: no rule selects the object, or the write only lets a
 // deletion finish, for example by removing a finalizer.
-std::optional<Rollout> start_rollout(const policy::Policy& policy,
-                                     const policy::Question& question) {
+std::optional<Rollout> start_workload_review_if_selected(const policy::Policy& policy,
+                                                         const policy::Question& question) {
   // A policy can give each namespace its own mode.
   const policy::Policy& namespace_policy = in_namespace(policy, question);
   const auto rule = policy::find_rollout_rule(namespace_policy, question);
@@ -46,9 +46,10 @@ std::optional<Rollout> start_rollout(const policy::Policy& policy,
 
 // Returns the webhook's decision about a workload or operator resource. `judge` runs the checks for
 // that kind of object.
-policy::Decision decide_rollout(const policy::Policy& policy, const policy::Question& question,
-                                void (&judge)(Rollout&)) {
-  auto rollout = start_rollout(policy, question);
+policy::Decision decide_workload_or_operator_resource(const policy::Policy& policy,
+                                                      const policy::Question& question,
+                                                      void (&judge)(Rollout&)) {
+  auto rollout = start_workload_review_if_selected(policy, question);
   if (!rollout) return {};
   rollout->decision.rules = {rollout->rule};
   judge(*rollout);
@@ -60,7 +61,7 @@ std::vector<std::string> list_needed_config_maps(const policy::Policy& policy,
                                                  const policy::Question& question) {
   if (kind_of(question.request) != Kind::workload)
     return policy::wanted_config_maps(policy, question.request);
-  const auto rollout = start_rollout(policy, question);
+  const auto rollout = start_workload_review_if_selected(policy, question);
   return rollout ? list_workload_config_maps(*rollout) : std::vector<std::string>();
 }
 
@@ -69,9 +70,9 @@ policy::Decision decide_by_kind(const policy::Policy& policy, const policy::Ques
     case Kind::core:
       return policy::decide(policy, question);
     case Kind::workload:
-      return decide_rollout(policy, question, judge_workload);
+      return decide_workload_or_operator_resource(policy, question, judge_workload);
     case Kind::operator_resource:
-      return decide_rollout(policy, question, judge_operator_resource);
+      return decide_workload_or_operator_resource(policy, question, judge_operator_resource);
     case Kind::other:
       break;
   }

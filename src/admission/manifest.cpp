@@ -56,26 +56,27 @@ class FieldCopier {
     *target = deep_copy(object, StringEncoding::plain);
   }
 
-  [[nodiscard]] bool exceeds_limits() const {
+  [[nodiscard]] bool exceeds_size_limits() const {
     return value_count_ > options_.max_values || byte_count_ > options_.max_bytes;
   }
 
   // Charges the cost of parsing the manifest to `effort`, and returns false if the budget runs out.
   // The cost is estimated from the size. But a long string may hold YAML whose aliases expand to
-  // much more, so charge_for_parsing() parses the long strings to measure their cost.
-  [[nodiscard]] bool charge_parsing_cost(Effort& effort) const {
+  // much more, so try_parse_within_budget() parses the long strings to measure their cost.
+  [[nodiscard]] bool charge_parsing_cost_to_budget(Effort& effort) const {
     constexpr std::uint64_t instructions_per_value = 3500;
     constexpr std::uint64_t instructions_per_byte = 60;
     return effort.spend(steps_of((value_count_ * instructions_per_value) +
                                  (byte_count_ * instructions_per_byte)),
                         "reading the object") &&
-           (long_strings_.empty() || charge_for_parsing(serialize_as_yaml(long_strings_), effort));
+           (long_strings_.empty() ||
+            try_parse_within_budget(serialize_as_yaml(long_strings_), effort));
   }
 
  private:
-  // Keeps a long string, so that charge_for_parsing() can later measure the cost of parsing it as
-  // YAML. That function decodes base64 only under the key "binaryData", as in a ConfigMap.
-  void remember_long_string(std::string_view text, StringEncoding encoding) {
+  // Keeps a long string, so that try_parse_within_budget() can later measure the cost of parsing it
+  // as YAML. That function decodes base64 only under the key "binaryData", as in a ConfigMap.
+  void save_long_string_for_trial_parse(std::string_view text, StringEncoding encoding) {
     const char* const group = encoding == StringEncoding::base64 ? "binaryData" : "data";
     long_strings_[group].push_back(text);
   }
@@ -85,15 +86,15 @@ class FieldCopier {
   Json deep_copy(JsonValue value, StringEncoding encoding) {
     ++value_count_;
     byte_count_ += value.string_or_empty().size();
-    if (exceeds_limits()) return {};
+    if (exceeds_size_limits()) return {};
     if (value.string_or_empty().size() >= long_string_bytes)
-      remember_long_string(value.string_or_empty(), encoding);
+      save_long_string_for_trial_parse(value.string_or_empty(), encoding);
     const bool is_object = value.is(JsonType::object);
     if (!is_object && !value.is(JsonType::array)) return convert_scalar(value);
     Json copy = is_object ? Json::object() : Json::array();
     for (const auto& [key, member] : value) {
       byte_count_ += key.size();
-      if (exceeds_limits()) break;
+      if (exceeds_size_limits()) break;
       const StringEncoding member_encoding =
           key == "binaryData" ? StringEncoding::base64 : encoding;
       (is_object ? copy[std::string(key)] : copy.emplace_back()) =
@@ -122,7 +123,8 @@ std::optional<std::string> build_manifest(JsonValue object, const ManifestOption
   FieldCopier copier(options);
   copier.copy_field(object, "metadata.labels", manifest);
   for (const std::string_view path : paths) copier.copy_field(object, path, manifest);
-  if (copier.exceeds_limits() || !copier.charge_parsing_cost(effort)) return std::nullopt;
+  if (copier.exceeds_size_limits() || !copier.charge_parsing_cost_to_budget(effort))
+    return std::nullopt;
   return serialize_as_yaml(manifest);
 }
 

@@ -54,8 +54,9 @@ constexpr const char* too_costly_reason = "it is too large or too complex for th
 
 // Returns the role of the file at this key of the ConfigMap: "tempo.yaml", "overrides", or "" if
 // Tempo does not read the key. Each installation lists the ConfigMaps and keys that it reads.
-std::string_view find_file_role(const std::vector<Installation>& installations,
-                                const std::string& config_map_name, const std::string& key) {
+std::string_view classify_key_as_config_or_overrides(const std::vector<Installation>& installations,
+                                                     const std::string& config_map_name,
+                                                     const std::string& key) {
   for (const Installation& installation : installations)
     for (const discovery::TempoFile& file : installation.files) {
       if (file.key != key || parse_config_map_name(file.object) != config_map_name) continue;
@@ -79,7 +80,7 @@ bool is_about_size_limit(const Diagnostic& problem) {
 // Returns how strictly a finding about a mounted file applies to the workload. A violation of the
 // policy keeps its rule's mode, such as `audit`. A mistake in Tempo's configuration always gets
 // `enforce`.
-policy::Mode mode_for_workload(const policy::Finding& finding) {
+policy::Mode enforcement_mode_of_mounted_finding(const policy::Finding& finding) {
   return finding.what.from_policy ? finding.mode : policy::Mode::enforce;
 }
 
@@ -94,7 +95,7 @@ MountedFinding to_mounted_finding(const policy::Finding& finding, const std::str
           .code = catalog_row(problem).code,
           .description = policy::meaning_of(problem),
           .detail = problem.detail,
-          .mode = mode_for_workload(finding)};
+          .mode = enforcement_mode_of_mounted_finding(finding)};
 }
 
 MountedViolation to_mounted_violation(const policy::Finding& finding,
@@ -146,7 +147,7 @@ void add_config_map_findings(const check::CheckResult& result,
                              MountedVerdict& verdict) {
   for (const check::ReportedFinding& reported : result.findings) {
     const std::string_view file_role =
-        find_file_role(installations, result.name, reported.finding.key);
+        classify_key_as_config_or_overrides(installations, result.name, reported.finding.key);
     if (!file_role.empty()) add_to_verdict(reported.finding, result.name, file_role, verdict);
   }
 }
@@ -159,9 +160,9 @@ std::string parse_secret_name(const std::string& reference) {
 // Records why some of Tempo's inputs could not be checked: a ConfigMap is unreadable, the file is
 // in a Secret, or the ConfigMap lacks the file. Each such input is a `Gap`. `read_failures` has the
 // reason for every unreadable ConfigMap, whether or not Tempo needs it.
-void record_gap_causes(const Installation& installation,
-                       const std::map<std::string, std::string>& read_failures,
-                       MountedVerdict& verdict) {
+void record_unreadable_or_missing_files(const Installation& installation,
+                                        const std::map<std::string, std::string>& read_failures,
+                                        MountedVerdict& verdict) {
   for (const Gap& gap : installation.gaps) {
     const std::string name = parse_config_map_name(gap.source);
     if (const auto read_failure = read_failures.find(name); read_failure != read_failures.end())
@@ -177,7 +178,7 @@ void record_gap_causes(const Installation& installation,
 
 // Marks the unread ConfigMaps that are too large or do not exist. The webhook fetches only a
 // limited number of ConfigMaps, and any further ConfigMap counts as too large.
-void classify_unread_config_maps(
+void mark_absent_and_oversized_config_maps(
     const policy::Fetched& fetched,
     const std::map<std::string, policy::FetchedObject>& parsed_config_maps,
     MountedVerdict& verdict) {
@@ -192,8 +193,8 @@ void classify_unread_config_maps(
 }
 
 // Returns a `Setup` with the version and flags, but no files, for each Tempo container in the pod.
-std::vector<policy::Setup> build_setups_without_files(const Rollout& rollout,
-                                                      const Workload& workload) {
+std::vector<policy::Setup> build_setups_from_pod_spec_only(const Rollout& rollout,
+                                                           const Workload& workload) {
   std::vector<policy::Setup> setups;
   for (const discovery::Container& container : workload.containers()) {
     if (!certainly_runs_tempo(container)) continue;
@@ -212,7 +213,8 @@ std::vector<policy::Setup> build_setups_without_files(const Rollout& rollout,
 
 // Applies the policy as if tempo.yaml were empty, so that only Tempo's flags and built-in defaults
 // count. decide() takes an admission request, so this makes up the creation of a ConfigMap.
-policy::Decision decide_with_empty_config(const Rollout& rollout, const policy::Setup& setup) {
+policy::Decision apply_policy_to_empty_tempo_yaml(const Rollout& rollout,
+                                                  const policy::Setup& setup) {
   kube::JsonReader reader;
   const kube::Object empty_config_map(reader.read({R"({"data": {"tempo.yaml": "{}"}})"}).value());
   const kube::AdmissionRequest request =
@@ -234,7 +236,7 @@ void add_flag_violations(const Rollout& rollout, const policy::Setup& setup,
                          MountedVerdict& verdict) {
   const tempo::EffectiveConfig flags(
       {.version = setup.version->version, .containers = setup.containers});
-  policy::Decision decision = decide_with_empty_config(rollout, setup);
+  policy::Decision decision = apply_policy_to_empty_tempo_yaml(rollout, setup);
   for (policy::Finding& finding : decision.findings) {
     const auto& limit = finding.broken_limit;
     if (!limit || flags.flag_settings_for(limit->field).empty()) continue;
@@ -273,15 +275,15 @@ Result<kube::Object> MountedFiles::read_config_map(const std::string& name) {
 MountedVerdict MountedFiles::judge(const Workload& workload) {
   MountedVerdict verdict =
       rollout_.question.fetched.may_read_config_maps
-          ? judge_with_files(workload)
-          : MountedVerdict{.setups = build_setups_without_files(rollout_, workload)};
+          ? check_workload_with_config_maps(workload)
+          : MountedVerdict{.setups = build_setups_from_pod_spec_only(rollout_, workload)};
   // If no tempo.yaml was read, the flags can still be checked against the policy's limits.
-  if (!verdict.has_read_tempo_yaml() && policy::has_limits(rollout_.policy))
+  if (!verdict.has_read_tempo_yaml() && policy::has_limits_on_tempo_settings(rollout_.policy))
     for (const policy::Setup& setup : verdict.setups) add_flag_violations(rollout_, setup, verdict);
   return verdict;
 }
 
-MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
+MountedVerdict MountedFiles::check_workload_with_config_maps(const Workload& workload) {
   check::ConfigMapsByName config_maps;
   std::map<std::string, std::string> read_failures;
   for (const std::string& name : workload.config_map_names()) {
@@ -304,10 +306,11 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
 
   MountedVerdict verdict{.setups = std::move(mounted_check.setups)};
   for (const Installation& installation : mounted_check.installations) {
-    record_gap_causes(installation, read_failures, verdict);
+    record_unreadable_or_missing_files(installation, read_failures, verdict);
     for (const discovery::TempoFile& file : installation.files) {
       const std::string name = parse_config_map_name(file.object);
-      if (const auto role = find_file_role(mounted_check.installations, name, file.key);
+      if (const auto role =
+              classify_key_as_config_or_overrides(mounted_check.installations, name, file.key);
           !role.empty())
         verdict.files[role] = {.config_map = name, .key = file.key};
     }
@@ -318,7 +321,7 @@ MountedVerdict MountedFiles::judge_with_files(const Workload& workload) {
   }
   for (const check::CheckResult& result : mounted_check.results)
     add_config_map_findings(result, mounted_check.installations, verdict);
-  classify_unread_config_maps(rollout_.question.fetched, parsed_config_maps_, verdict);
+  mark_absent_and_oversized_config_maps(rollout_.question.fetched, parsed_config_maps_, verdict);
   return verdict;
 }
 

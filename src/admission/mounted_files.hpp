@@ -97,7 +97,7 @@ struct MountedVerdict {
 
   [[nodiscard]] bool has_read_tempo_yaml() const { return !tempo_config_map_name.empty(); }
   [[nodiscard]] bool runs_tempo() const { return !setups.empty(); }
-  [[nodiscard]] bool loads_all_files() const {
+  [[nodiscard]] bool tempo_would_load_all_files() const {
     return fatal_findings.empty() && unread_config_maps.empty() && secrets.empty();
   }
 };
@@ -122,7 +122,7 @@ class MountedFiles {
   [[nodiscard]] Result<kube::Object> read_config_map(const std::string& name);
 
  private:
-  [[nodiscard]] MountedVerdict judge_with_files(const Workload& workload);
+  [[nodiscard]] MountedVerdict check_workload_with_config_maps(const Workload& workload);
 
   const Rollout& rollout_;
   std::map<std::string, policy::FetchedObject> parsed_config_maps_;

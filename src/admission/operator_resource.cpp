@@ -57,7 +57,7 @@ std::optional<std::string> build_resource_manifest(const Rollout& rollout,
 // Returns a copy of the policy with a twelfth of its work budget. `check` starts a fresh budget for
 // each resource, and for each Tempo version that the operator may run. The smaller budget keeps the
 // whole admission review within about twice the usual cost.
-policy::Policy make_check_policy(const Rollout& rollout) {
+policy::Policy make_policy_with_reduced_budget(const Rollout& rollout) {
   constexpr std::size_t budget_shares = 12;
   return policy::with_step_budget(rollout.policy,
                                   policy::budget_of(rollout.policy).steps / budget_shares);
@@ -97,7 +97,7 @@ bool update_affects_traces(const kube::AdmissionRequest& request) {
   });
 }
 
-bool has_certain_loss(check::CheckReport& report) {
+bool reports_certain_trace_loss(check::CheckReport& report) {
   bool has_loss = false;
   for (check::CheckResult& result : report.results)
     for_each_finding(result, [&](const check::ReportedFinding& reported) {
@@ -109,7 +109,8 @@ bool has_certain_loss(check::CheckReport& report) {
 // Lets the update pass if it only improves a tenant that has an error, for example by throttling
 // that tenant. Such errors become warnings. They were reported as errors because the new resource
 // was first checked alone, without the stored one.
-void tolerate_improved_tenants(const check::PlacesByError& improvements, Rollout& rollout) {
+void lower_errors_of_improved_tenants_to_warnings(const check::PlacesByError& improvements,
+                                                  Rollout& rollout) {
   for (policy::Finding& finding : rollout.decision.findings) {
     if (!denies_if_enforced(finding) ||
         !improvements.contains({finding.what.code, finding.what.tenant_name}))
@@ -131,8 +132,10 @@ check::CheckReport compare_resources(Rollout& rollout, const policy::Policy& che
   // compare() is designed for whole repositories, where many installations of Tempo are spread over
   // many files. It needs the pieces of each installation joined, and each old installation paired
   // with its new one.
-  const check::State old_state{join_parts(check_policy, options.tempo, std::move(before.parts))};
-  const check::State new_state{join_parts(check_policy, options.tempo, std::move(after.parts))};
+  const check::State old_state{
+      merge_partial_installations(check_policy, options.tempo, std::move(before.parts))};
+  const check::State new_state{
+      merge_partial_installations(check_policy, options.tempo, std::move(after.parts))};
   // An error in the new resource may conceal a loss. In the mode `enforce`, the error itself
   // refuses the write. In milder modes the write passes, so the comparison must add a finding that
   // the effect on traces is unknown.
@@ -140,12 +143,12 @@ check::CheckReport compare_resources(Rollout& rollout, const policy::Policy& che
   auto comparison =
       compare(check_policy, options, old_state, new_state, pair_installations(old_state, new_state),
               is_enforced ? check::Errors::reported : check::Errors::hidden);
-  tolerate_improved_tenants(comparison.improvements, rollout);
+  lower_errors_of_improved_tenants_to_warnings(comparison.improvements, rollout);
   check::CheckReport report = std::move(comparison.report);
-  if (!effort.is_spent() || has_certain_loss(report)) return report;
+  if (!effort.is_spent() || reports_certain_trace_loss(report)) return report;
   // The budget ran out before a loss was proven, so the partial report is dropped. A possible loss
   // is reported instead if the update changes a field that affects traces.
-  if (update_affects_traces(rollout.request)) rollout.report_possible_loss(resource_field);
+  if (update_affects_traces(rollout.request)) rollout.report_possible_trace_loss(resource_field);
   return {};
 }
 
@@ -160,23 +163,25 @@ std::set<std::string> collect_finding_identities(const check::CheckReport& repor
 
 // Lowers the finding to a warning, because the stored resource has the same error. Refusing the
 // update would not protect any pod from an error that is already there.
-void tolerate_old_error(const policy::FindingCollector& collector, policy::Finding& finding) {
+void lower_preexisting_error_to_warning(const policy::FindingCollector& collector,
+                                        policy::Finding& finding) {
   finding.evidence.add({policy::Evidence::old, policy::Evidence::protects_no_pod});
   collector.weigh(finding);
 }
 
 // Moves the report's findings into the webhook's decision. `old_identities` identifies the findings
 // that the stored resource already has, which may then become warnings.
-void move_findings_to_rollout(check::CheckReport report,
-                              const std::set<std::string>& old_identities, Rollout& rollout) {
+void move_findings_into_decision(check::CheckReport report,
+                                 const std::set<std::string>& old_identities, Rollout& rollout) {
   const policy::FindingCollector collector = rollout.collector();
   const auto adapt_to_review = [&](policy::Finding finding) {
     // The policy has a separate mode, such as `warn`, for the operator's resources.
-    finding.mode = collector.mode_in_rollout(finding);
+    finding.mode = collector.mode_in_workload_review(finding);
     const bool is_old = old_identities.contains(policy::identity_across_states(finding.what));
     // A rule with the option `ratchet` refuses only new errors.
-    if (is_old && rule_has_ratchet(rollout.policy, finding)) tolerate_old_error(collector, finding);
-    return rollout.attribute_finding(resource_field, std::move(finding));
+    if (is_old && rule_tolerates_preexisting_errors(rollout.policy, finding))
+      lower_preexisting_error_to_warning(collector, finding);
+    return rollout.label_finding_with_field_and_rule(resource_field, std::move(finding));
   };
   policy::Decision& decision = rollout.decision;
   for (check::CheckResult& result : report.results) {
@@ -193,7 +198,7 @@ void move_findings_to_rollout(check::CheckReport report,
 void judge_resource_creation(Rollout& rollout, const policy::Policy& check_policy) {
   auto created = check_resource(rollout, check_policy, rollout.request.object);
   if (!created) return rollout.report_object_too_large(resource_field, /*may_lose_traces=*/false);
-  move_findings_to_rollout(std::move(created->report), /*old_identities=*/{}, rollout);
+  move_findings_into_decision(std::move(created->report), /*old_identities=*/{}, rollout);
 }
 
 void judge_resource_update(Rollout& rollout, const policy::Policy& check_policy) {
@@ -202,12 +207,13 @@ void judge_resource_update(Rollout& rollout, const policy::Policy& check_policy)
   if (!after || !before) {
     rollout.report_object_too_large(resource_field, update_affects_traces(rollout.request));
     // If only the stored resource is too large, the new resource still gets its own findings.
-    if (after) move_findings_to_rollout(std::move(after->report), /*old_identities=*/{}, rollout);
+    if (after)
+      move_findings_into_decision(std::move(after->report), /*old_identities=*/{}, rollout);
     return;
   }
-  move_findings_to_rollout(std::exchange(after->report, check::CheckReport()),
-                           collect_finding_identities(before->report), rollout);
-  move_findings_to_rollout(
+  move_findings_into_decision(std::exchange(after->report, check::CheckReport()),
+                              collect_finding_identities(before->report), rollout);
+  move_findings_into_decision(
       compare_resources(rollout, check_policy, *std::move(before), *std::move(after)),
       /*old_identities=*/{}, rollout);
 }
@@ -222,7 +228,7 @@ void judge_operator_resource(Rollout& rollout) {
   if (old_resource.present() &&
       are_equal(old_resource.json()[resource_field], new_resource.json()[resource_field]))
     return;
-  const policy::Policy check_policy = make_check_policy(rollout);
+  const policy::Policy check_policy = make_policy_with_reduced_budget(rollout);
   if (old_resource.present())
     judge_resource_update(rollout, check_policy);
   else

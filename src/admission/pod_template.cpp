@@ -70,7 +70,7 @@ bool have_same_tempo_settings(const Container& a, const Container& b) {
 
 // Finds the containers that may run Tempo in a workload's manifest. This reuses the code with which
 // the command `check` examines a repository, so the manifest is passed in as a file.
-discovery::FileFacts examine_workload_manifest(std::string_view manifest) {
+discovery::FileFacts find_tempo_containers_in_manifest(std::string_view manifest) {
   // This name is capitalized so that it cannot clash with the other input files. Those are the
   // mounted ConfigMaps, whose names are always lower case.
   constexpr std::string_view file_name = "Workload";
@@ -83,7 +83,7 @@ discovery::FileFacts examine_workload_manifest(std::string_view manifest) {
 
 }  // namespace
 
-bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request) {
+bool leaves_arguments_and_mounts_unchanged(const kube::AdmissionRequest& request) {
   const kube::JsonValue before = pod_template_of(request.old_object)["spec"];
   const kube::JsonValue after = pod_template_of(request.object)["spec"];
   const kube::JsonValue old_containers = before["containers"];
@@ -132,7 +132,7 @@ std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object
                                   "spec.replicas", "spec.persistentVolumeClaimRetentionPolicy"},
                                  effort);
   if (!manifest) return std::nullopt;
-  auto facts = examine_workload_manifest(*manifest);
+  auto facts = find_tempo_containers_in_manifest(*manifest);
   if (facts.declared.containers.size() > max_containers) return std::nullopt;
   const bool may_get_sidecar = requests_sidecar_injection(object);
   for (Container& container : facts.declared.containers)

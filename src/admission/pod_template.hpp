@@ -32,7 +32,7 @@ inline constexpr std::string_view pod_template_field = policy::pod_template_key;
 }
 
 // Returns whether an update keeps the pod's volumes, and each container's command line and mounts.
-[[nodiscard]] bool keeps_arguments_and_mounts(const kube::AdmissionRequest& request);
+[[nodiscard]] bool leaves_arguments_and_mounts_unchanged(const kube::AdmissionRequest& request);
 
 // Returns "a" for "ConfigMap/a" and for "ConfigMap/a/KEY", and "" for any other reference.
 [[nodiscard]] std::string parse_config_map_name(std::string_view reference);

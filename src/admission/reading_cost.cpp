@@ -24,9 +24,9 @@ bool is_long_string(const yaml::Value& value) {
 }
 
 // Parses a manifest, and recursively parses each of its long strings as YAML.
-class TrialParser {
+class ParsingCostMeter {
  public:
-  explicit TrialParser(Effort& effort) : effort_(effort), parser_(effort) {}
+  explicit ParsingCostMeter(Effort& effort) : effort_(effort), parser_(effort) {}
 
   void parse(std::string_view manifest) { visit_documents(parser_.read(manifest, /*origin=*/{})); }
 
@@ -35,16 +35,18 @@ class TrialParser {
     // The parser fails on input that is not YAML. It also fails on a string that is nested in too
     // many other strings, which bounds the recursion.
     if (!documents) return;
-    for (const yaml::Value& document : *documents) parse_long_strings(document, Packing::none);
+    for (const yaml::Value& document : *documents)
+      parse_long_strings_as_yaml(document, Packing::none);
   }
 
   // Parses each long string inside `value` as YAML. `packing` specifies whether the strings must be
   // decoded from base64 first.
-  void parse_long_strings(const yaml::Value& value, Packing packing) {
+  void parse_long_strings_as_yaml(const yaml::Value& value, Packing packing) {
     if (effort_.is_spent()) return;
-    for (const yaml::Value& item : value.items) parse_long_strings(item, packing);
+    for (const yaml::Value& item : value.items) parse_long_strings_as_yaml(item, packing);
     for (const yaml::Member& member : value.members)
-      parse_long_strings(member.value, member.key == "binaryData" ? Packing::base64 : packing);
+      parse_long_strings_as_yaml(member.value,
+                                 member.key == "binaryData" ? Packing::base64 : packing);
     if (is_long_string(value)) visit_documents(parser_.read_inside(value, packing));
   }
 
@@ -54,8 +56,8 @@ class TrialParser {
 
 }  // namespace
 
-bool charge_for_parsing(std::string_view manifest, Effort& effort) {
-  TrialParser(effort).parse(manifest);
+bool try_parse_within_budget(std::string_view manifest, Effort& effort) {
+  ParsingCostMeter(effort).parse(manifest);
   return !effort.is_spent();
 }
 

@@ -18,6 +18,6 @@ inline constexpr std::size_t long_string_bytes = 48;
 
 // Parses the manifest and its long strings as a trial, with aliases expanded, and charges the work
 // to `effort`. Returns false if the budget runs out.
-[[nodiscard]] bool charge_for_parsing(std::string_view manifest, Effort& effort);
+[[nodiscard]] bool try_parse_within_budget(std::string_view manifest, Effort& effort);
 
 }  // namespace tempo_admission::admission

@@ -55,7 +55,8 @@ ManifestOptions Rollout::manifest_options(std::size_t max_values, std::size_t ma
           .max_bytes = max_bytes};
 }
 
-policy::Finding Rollout::attribute_finding(std::string_view field, policy::Finding finding) const {
+policy::Finding Rollout::label_finding_with_field_and_rule(std::string_view field,
+                                                           policy::Finding finding) const {
   finding.rule = policy.rules()[rule.rule].name;
   finding.key = field;
   // The position refers to the generated manifest, which the user has never seen.
@@ -65,7 +66,7 @@ policy::Finding Rollout::attribute_finding(std::string_view field, policy::Findi
 
 void Rollout::add(std::string_view field, policy::Finding finding,
                   const policy::Handling& handling) {
-  collector().add(attribute_finding(field, std::move(finding)), decision, handling);
+  collector().add(label_finding_with_field_and_rule(field, std::move(finding)), decision, handling);
 }
 
 // The finding starts in the strictest mode, which the collector lowers to the mode of the rule.
@@ -75,8 +76,8 @@ void Rollout::add(std::string_view field, Diagnostic problem, policy::EvidenceSe
 }
 
 // Adds nothing if the policy has turned off the check for lost traces.
-void Rollout::report_possible_loss(std::string_view field) {
-  for (policy::Loss& loss : make_too_large_losses(policy, question))
+void Rollout::report_possible_trace_loss(std::string_view field) {
+  for (policy::Loss& loss : make_too_large_to_compare_findings(policy, question))
     add(field, std::move(loss.finding), loss.handling);
 }
 
@@ -84,7 +85,7 @@ void Rollout::report_possible_loss(std::string_view field) {
 // nothing to the warning about the size.
 void Rollout::report_object_too_large(std::string_view field, bool may_lose_traces) {
   if (may_lose_traces) {
-    for (policy::Loss& loss : make_too_large_losses(policy, question))
+    for (policy::Loss& loss : make_too_large_to_compare_findings(policy, question))
       if (treats_possible_loss_as_error(collector(), loss.finding))
         add(field, std::move(loss.finding), loss.handling);
   }

@@ -48,11 +48,11 @@ struct Rollout {
   [[nodiscard]] policy::FindingCollector collector() const {
     return policy::FindingCollector(policy.model(), question.now, request.namespace_name,
                                     question.write())
-        .for_rollout(rule.mode);
+        .with_workload_mode(rule.mode);
   }
   // Returns whether a finding with this evidence, such as "a file could not be read", only warns
   // instead of refusing the write.
-  [[nodiscard]] bool only_warns(policy::EvidenceSet evidence) const {
+  [[nodiscard]] bool evidence_allows_only_warning(policy::EvidenceSet evidence) const {
     return collector().enforcement_of(evidence) == policy::Enforcement::warn;
   }
 
@@ -60,8 +60,8 @@ struct Rollout {
   // "spec.template".
 
   // Returns the finding, labelled with this field and with the name of `rule`.
-  [[nodiscard]] policy::Finding attribute_finding(std::string_view field,
-                                                  policy::Finding finding) const;
+  [[nodiscard]] policy::Finding label_finding_with_field_and_rule(std::string_view field,
+                                                                  policy::Finding finding) const;
   // Adds a finding about `field` to the decision. For a loss of traces that the policy confirms as
   // intended, `handling` points to that confirmation, and the finding is suppressed.
   void add(std::string_view field, policy::Finding finding, const policy::Handling& handling = {});
@@ -70,7 +70,7 @@ struct Rollout {
 
   // Reports that the update may lose traces. Call this if the new object was checked, but comparing
   // it with the stored object would take too much work.
-  void report_possible_loss(std::string_view field);
+  void report_possible_trace_loss(std::string_view field);
   // Warns that an object is too large to be checked at all. Set `may_lose_traces` if the update
   // changes a field on which traces depend, so that a strict policy can still refuse the update.
   void report_object_too_large(std::string_view field, bool may_lose_traces);

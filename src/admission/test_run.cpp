@@ -101,7 +101,7 @@ json apply_patch(const json& object, const policy::Decision& decision) {
 // Adds managedFields to the Service as an API server would, so that the user owns every annotation
 // except `webhook_annotations`. The webhook needs them to distinguish the user's annotations from
 // its own. If the test supplies managedFields, they are kept.
-void add_field_manager(const Annotations& webhook_annotations, json& service) {
+void add_user_managed_fields(const Annotations& webhook_annotations, json& service) {
   json owned_fields = json::object();
   for (const auto& annotation : annotations_of(service))
     if (std::ranges::count(webhook_annotations, annotation) == 0)
@@ -126,11 +126,11 @@ class TestRun {
       return TestOutcome{.not_selected_reason =
                              "a Secret is sent only to a rule with secrets: true"};
     if (kind == "Service" && request.at("operation") == "UPDATE") {
-      const Annotations webhook_annotations = find_webhook_annotations(request);
-      add_field_manager(webhook_annotations, request.at("oldObject"));
-      add_field_manager(webhook_annotations, request.at("object"));
+      const Annotations webhook_annotations = find_annotations_added_by_webhook(request);
+      add_user_managed_fields(webhook_annotations, request.at("oldObject"));
+      add_user_managed_fields(webhook_annotations, request.at("object"));
     }
-    return send_through_both_phases(std::move(request));
+    return run_mutating_and_validating_phases(std::move(request));
   }
 
  private:
@@ -154,7 +154,7 @@ class TestRun {
   // - tempo-admission.io/added, in which the webhook records its additions;
   // - the annotations that this record lists;
   // - the annotations that the Service would get if it were created without any.
-  Annotations find_webhook_annotations(json request) {
+  Annotations find_annotations_added_by_webhook(json request) {
     Annotations stored = annotations_of(request.at("oldObject"));
     request["operation"] = "CREATE";
     request["object"] = std::exchange(request.at("oldObject"), nullptr);
@@ -171,7 +171,7 @@ class TestRun {
     return stored;
   }
 
-  Result<TestOutcome> send_through_both_phases(json request) {
+  Result<TestOutcome> run_mutating_and_validating_phases(json request) {
     TestOutcome outcome;
     for (const kube::Phase phase : {kube::Phase::mutate, kube::Phase::validate}) {
       const Admission admission = send_review(request, phase);

@@ -23,23 +23,23 @@ namespace {
 
 // Explains why no rule would check the next update of the file. The result's `reason` is empty if a
 // rule would check it.
-policy::NotJudged explain_why_unguarded(const Rollout& rollout, MountedFiles& files,
-                                        const MountedFileLocation& file) {
+policy::NotJudged explain_why_no_rule_checks_file(const Rollout& rollout, MountedFiles& files,
+                                                  const MountedFileLocation& file) {
   const kube::Object stored = files.read_config_map(file.config_map).value_or(kube::Object());
   return policy::unguarded(rollout.policy,
                            kube::config_map_request(rollout.request.namespace_name, stored, stored),
                            file.key);
 }
 
-bool has_guarded_file(std::string_view role, const Rollout& rollout, MountedFiles& files,
-                      const MountedVerdict& verdict) {
+bool mounts_file_checked_by_policy(std::string_view role, const Rollout& rollout,
+                                   MountedFiles& files, const MountedVerdict& verdict) {
   const auto file = verdict.files.find(role);
   return file != verdict.files.end() &&
-         explain_why_unguarded(rollout, files, file->second).reason.empty();
+         explain_why_no_rule_checks_file(rollout, files, file->second).reason.empty();
 }
 
-void report_file_leaves_policy(Rollout& rollout, std::string_view role, const std::string& location,
-                               const std::string& hint) {
+void report_file_no_longer_checked(Rollout& rollout, std::string_view role,
+                                   const std::string& location, const std::string& hint) {
   rollout.add(pod_template_field,
               diagnostic(code::manifest_leaves_policy, Position(),
                          "the policy would no longer check the " + std::string(role) + ", now in " +
@@ -61,8 +61,8 @@ void check_mounted_secrets(Rollout& rollout, MountedFiles& files, const MountedV
                                      : "set secrets: true in the policy's rule 'config'";
   for (const std::string& name : new_verdict.secrets) {
     const std::string location = "the Secret " + in_quotes(name);
-    if (has_guarded_file(role, rollout, files, old_verdict))
-      report_file_leaves_policy(rollout, role, location, hint);
+    if (mounts_file_checked_by_policy(role, rollout, files, old_verdict))
+      report_file_no_longer_checked(rollout, role, location, hint);
     else
       rollout.add(pod_template_field,
                   diagnostic(code::configmap_not_read, Position(),
@@ -71,12 +71,12 @@ void check_mounted_secrets(Rollout& rollout, MountedFiles& files, const MountedV
   }
 }
 
-void warn_if_under_other_key(Rollout& rollout, MountedFiles& files, std::string_view role,
-                             const MountedFileLocation& file) {
+void warn_if_file_has_unexpected_key(Rollout& rollout, MountedFiles& files, std::string_view role,
+                                     const MountedFileLocation& file) {
   const kube::Object stored = files.read_config_map(file.config_map).value_or(kube::Object());
   const auto format =
       role == "overrides" ? policy::TextFormat::overrides : policy::TextFormat::config;
-  if (!policy::is_under_other_key(
+  if (!policy::is_file_under_unexpected_key(
           rollout.policy.model(),
           kube::config_map_request(rollout.request.namespace_name, stored, stored), file.key,
           format))
@@ -91,16 +91,18 @@ void warn_if_under_other_key(Rollout& rollout, MountedFiles& files, std::string_
 
 }  // namespace
 
-void check_unguarded_files(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
-                           const MountedVerdict& new_verdict) {
+void report_mounted_files_outside_policy(Rollout& rollout, MountedFiles& files,
+                                         const MountedVerdict& old_verdict,
+                                         const MountedVerdict& new_verdict) {
   check_mounted_secrets(rollout, files, old_verdict, new_verdict);
   if (old_verdict.files == new_verdict.files) return;
   for (const auto& [role, file] : new_verdict.files) {
-    const policy::NotJudged explanation = explain_why_unguarded(rollout, files, file);
+    const policy::NotJudged explanation = explain_why_no_rule_checks_file(rollout, files, file);
     if (explanation.reason.empty()) continue;
-    if (!rollout.request.old_object.present()) warn_if_under_other_key(rollout, files, role, file);
-    if (!has_guarded_file(role, rollout, files, old_verdict)) continue;
-    report_file_leaves_policy(
+    if (!rollout.request.old_object.present())
+      warn_if_file_has_unexpected_key(rollout, files, role, file);
+    if (!mounts_file_checked_by_policy(role, rollout, files, old_verdict)) continue;
+    report_file_no_longer_checked(
         rollout, role, "ConfigMap " + in_quotes(file.config_map),
         explanation.labels.empty() ? explanation.reason : "label it " + joined(explanation.labels));
   }

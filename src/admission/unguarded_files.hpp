@@ -9,7 +9,8 @@ namespace tempo_admission::admission {
 // Reports a workload that switches from a file that a rule of the policy selects to a file that no
 // rule selects. Also reports each mounted Secret that no rule checks. The messages quote only the
 // workload and the policy, never the files.
-void check_unguarded_files(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
-                           const MountedVerdict& new_verdict);
+void report_mounted_files_outside_policy(Rollout& rollout, MountedFiles& files,
+                                         const MountedVerdict& old_verdict,
+                                         const MountedVerdict& new_verdict);
 
 }  // namespace tempo_admission::admission

@@ -30,13 +30,13 @@ constexpr std::string_view allow_checksum_annotation = "tempo-admission.io/allow
 
 // Returns the value of `allow_checksum_annotation` that allows this checksum. The prefix keeps YAML
 // from reading the digits as a number.
-std::string format_allow_checksum_value(std::string_view checksum) {
+std::string format_allow_checksum_annotation(std::string_view checksum) {
   constexpr std::size_t digits = 12;
   return "sha-" + std::string(checksum.substr(0, digits));
 }
 
 bool is_checksum_allowed(const kube::Object& workload, std::string_view checksum) {
-  const std::string expected_value = format_allow_checksum_value(checksum);
+  const std::string expected_value = format_allow_checksum_annotation(checksum);
   return workload.annotations().find(allow_checksum_annotation) == expected_value ||
          kube::Object(pod_template_of(workload)).annotations().find(allow_checksum_annotation) ==
              expected_value;
@@ -44,7 +44,8 @@ bool is_checksum_allowed(const kube::Object& workload, std::string_view checksum
 
 // Returns whether the pods get a new checksum that should match the stored file. A dry run is
 // exempt, because it never stores its ConfigMap.
-bool needs_checksum_check(const kube::AdmissionRequest& request, const ChecksumChange& change) {
+bool has_new_checksum_to_verify(const kube::AdmissionRequest& request,
+                                const ChecksumChange& change) {
   const bool has_new_checksum = !change.after.empty() && change.after != change.before;
   return has_new_checksum && !request.dry_run && !is_checksum_allowed(request.object, change.after);
 }
@@ -57,8 +58,8 @@ std::vector<kube::FieldManager> pod_annotation_writers(const kube::Object& workl
 }
 
 // Returns the entry in `writers` that belongs to the same field manager as `client`, or null.
-const kube::FieldManager* find_same_client(const std::vector<kube::FieldManager>& writers,
-                                           const kube::FieldManager& client) {
+const kube::FieldManager* find_matching_field_manager(
+    const std::vector<kube::FieldManager>& writers, const kube::FieldManager& client) {
   for (const kube::FieldManager& writer : writers)
     if (writer.is_same_manager(client)) return &writer;
   return nullptr;
@@ -67,13 +68,15 @@ const kube::FieldManager* find_same_client(const std::vector<kube::FieldManager>
 // Returns whether a client such as Helm, which writes both the ConfigMap and the workload, has now
 // changed the pods' checksum without writing the ConfigMap. `kubectl rollout undo` does not count,
 // because it never writes the ConfigMap.
-bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_view annotation,
-                            const kube::Object& config_map) {
+bool changed_checksum_without_writing_config_map(const kube::AdmissionRequest& request,
+                                                 std::string_view annotation,
+                                                 const kube::Object& config_map) {
   const auto new_checksum_writers = pod_annotation_writers(request.object, annotation);
   const auto old_checksum_writers = pod_annotation_writers(request.old_object, annotation);
   for (const kube::FieldManager& file_writer : kube::find_field_managers(config_map, {"data"})) {
-    if (find_same_client(new_checksum_writers, file_writer) == nullptr) continue;
-    const auto* const old_checksum_writer = find_same_client(old_checksum_writers, file_writer);
+    if (find_matching_field_manager(new_checksum_writers, file_writer) == nullptr) continue;
+    const auto* const old_checksum_writer =
+        find_matching_field_manager(old_checksum_writers, file_writer);
     if (old_checksum_writer == nullptr) continue;
     // `<=` is needed, because times are whole seconds. The previous upgrade may have written the
     // file and the checksum in the same second.
@@ -86,11 +89,11 @@ bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_v
 }  // namespace
 
 // Reports the update if the stored file matches the old checksum, but not the new one.
-void check_update_for_unstored_config(Rollout& rollout, const kube::Object& config_map) {
+void report_if_checksum_is_for_unstored_config(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = read_checksum_change(request);
-  if (!needs_checksum_check(request, change) ||
-      !has_skipped_config_map(request, change.annotation, config_map))
+  if (!has_new_checksum_to_verify(request, change) ||
+      !changed_checksum_without_writing_config_map(request, change.annotation, config_map))
     return;
   const auto stored_checksums = compute_possible_checksums(config_map, change.annotation);
   if (is_one_of(change.after, stored_checksums)) return;
@@ -102,7 +105,7 @@ void check_update_for_unstored_config(Rollout& rollout, const kube::Object& conf
   const std::string name = "ConfigMap " + in_quotes(config_map.name());
   rollout.add(pod_template_field,
               diagnostic(code::manifest_config_not_stored, Position(),
-                         rollout.only_warns(evidence)
+                         rollout.evidence_allows_only_warning(evidence)
                              ? name + " was not updated, so the pods restart on the old file"
                              : name + " was not updated, so fix its error first"),
               evidence);
@@ -116,7 +119,7 @@ void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::O
   const auto error = std::ranges::find_if(rollout.decision.findings, policy::denies);
   const bool is_refused_creation =
       !request.old_object.present() && error != rollout.decision.findings.end();
-  if (!is_refused_creation || !needs_checksum_check(request, change)) return;
+  if (!is_refused_creation || !has_new_checksum_to_verify(request, change)) return;
   const bool matches_stored_file =
       is_one_of(change.after, compute_possible_checksums(config_map, change.annotation));
   if (matches_stored_file) return;

@@ -14,7 +14,7 @@ namespace tempo_admission::admission {
 
 // Reports the update of a workload if it is certain that its new tempo.yaml was not stored. The
 // policy decides whether that finding refuses the update or only warns.
-void check_update_for_unstored_config(Rollout& rollout, const kube::Object& config_map);
+void report_if_checksum_is_for_unstored_config(Rollout& rollout, const kube::Object& config_map);
 
 // Points the user to the likely cause if a new workload is refused: its tempo.yaml was not stored.
 // If the checksum on the pods does not match `config_map`, the hint of the first error says so.

@@ -74,28 +74,30 @@ bool deletes_volume_claims(const kube::AdmissionRequest& request) {
 // Returns whether plain restarts are checked too. A restart can fail, because the new pods read the
 // files that are stored now. The check needs the policy's option `strictUpdates`, and the right to
 // fetch ConfigMaps.
-bool checks_restarts(const Rollout& rollout) {
+bool should_check_plain_restarts(const Rollout& rollout) {
   return policy::has_strict_updates(rollout.policy) &&
          rollout.question.fetched.may_read_config_maps;
 }
 
 // Returns whether the write changes the pods in a way that needs a check. The webhook's match
 // condition `changes-pods` makes the API server apply the same test.
-bool needs_check(const Rollout& rollout) {
+bool workload_write_needs_check(const Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
-  return checks_restarts(rollout) ? starts_pods(request) || deletes_volume_claims(request)
-                                  : changes_pod_spec(request);
+  return should_check_plain_restarts(rollout)
+             ? starts_pods(request) || deletes_volume_claims(request)
+             : changes_pod_spec(request);
 }
 
 // Returns nullopt if the workload does not run Tempo, or if the write needs no check.
 std::optional<Change> read_workload_change(const Rollout& rollout) {
   const kube::AdmissionRequest& request = rollout.request;
-  if (!needs_check(rollout)) return std::nullopt;
+  if (!workload_write_needs_check(rollout)) return std::nullopt;
   auto before = read_workload(rollout, request.old_object);
   auto after = read_workload(rollout, request.object);
   const bool is_comparable = before && after;
   if (after && after->containers().empty()) return std::nullopt;
-  if (is_comparable && !checks_restarts(rollout) && before->has_same_tempo_containers(*after))
+  if (is_comparable && !should_check_plain_restarts(rollout) &&
+      before->has_same_tempo_containers(*after))
     return std::nullopt;
   return Change{.before = std::move(before).value_or(Workload()),
                 .after = std::move(after),
@@ -223,9 +225,9 @@ bool protects_no_pod(const Rollout& rollout, const Change& change,
 
 // Returns the facts that decide whether "the new pods would not start" refuses the write or only
 // warns.
-policy::EvidenceSet start_failure_evidence(const Rollout& rollout, const Change& change,
-                                           const MountedVerdict& old_verdict,
-                                           const MountedVerdict& new_verdict) {
+policy::EvidenceSet collect_start_failure_evidence(const Rollout& rollout, const Change& change,
+                                                   const MountedVerdict& old_verdict,
+                                                   const MountedVerdict& new_verdict) {
   policy::EvidenceSet evidence{Evidence::workload};
   // A finding with `incomplete` evidence only warns, unless the policy sets `strictUpdates`.
   if (!new_verdict.unread_config_maps.empty()) evidence.add(Evidence::incomplete);
@@ -235,7 +237,7 @@ policy::EvidenceSet start_failure_evidence(const Rollout& rollout, const Change&
 
 // Picks at most `max_reasons` findings to show as the reasons why Tempo would not start. Every
 // ConfigMap gets one finding before any gets a second. `reasons` is sorted by ConfigMap.
-std::vector<MountedFinding> pick_reasons_to_show(const std::set<MountedFinding>& reasons) {
+std::vector<MountedFinding> pick_fatal_findings_to_show(const std::set<MountedFinding>& reasons) {
   std::vector<MountedFinding> shown_reasons;
   std::vector<MountedFinding> further_reasons;
   for (const MountedFinding& reason : reasons) {
@@ -254,9 +256,10 @@ std::vector<MountedFinding> pick_reasons_to_show(const std::set<MountedFinding>&
 bool is_absent_config_map_an_error(const Rollout& rollout, const Change& change,
                                    const MountedVerdict& old_verdict,
                                    const MountedVerdict& new_verdict) {
-  policy::EvidenceSet evidence = start_failure_evidence(rollout, change, old_verdict, new_verdict);
+  policy::EvidenceSet evidence =
+      collect_start_failure_evidence(rollout, change, old_verdict, new_verdict);
   if (change.before.containers().empty()) evidence.add(Evidence::protects_no_pod);
-  return !rollout.only_warns(evidence);
+  return !rollout.evidence_allows_only_warning(evidence);
 }
 
 // Reports the mounted ConfigMaps that were not checked.
@@ -314,8 +317,8 @@ bool mounts_all_of(const Workload& workload, const std::set<std::string>& config
 
 // Returns whether an update adds or removes a ConfigMap that is too large to check. Such an update
 // may lose traces unnoticed.
-bool adds_or_removes_large_file(const Change& change, const MountedVerdict& old_verdict,
-                                const MountedVerdict& new_verdict) {
+bool adds_or_removes_oversized_config_map(const Change& change, const MountedVerdict& old_verdict,
+                                          const MountedVerdict& new_verdict) {
   if (!old_verdict.runs_tempo()) return false;
   const bool adds_large_file = !mounts_all_of(change.before, new_verdict.oversized_config_maps);
   if (adds_large_file) return true;
@@ -329,15 +332,15 @@ void report_start_failures(Rollout& rollout, const Change& change,
   const Workload& after = *change.after;
   const std::string diagnosis_hint = format_diagnosis_hint(rollout, change.before, after);
   const policy::EvidenceSet evidence =
-      start_failure_evidence(rollout, change, old_verdict, new_verdict);
-  for (const MountedFinding& reason : pick_reasons_to_show(new_verdict.fatal_findings))
+      collect_start_failure_evidence(rollout, change, old_verdict, new_verdict);
+  for (const MountedFinding& reason : pick_fatal_findings_to_show(new_verdict.fatal_findings))
     rollout.add(pod_template_field, describe_start_failure(reason, after, diagnosis_hint),
                 evidence);
 }
 
 // Runs the checks that need the mounted files, and adds their findings to the review. Returns true
 // if all files of the new workload were read, and Tempo would load them.
-bool check_with_mounted_files(Rollout& rollout, const Change& change) {
+bool run_checks_on_mounted_files(Rollout& rollout, const Change& change) {
   const Workload& after = *change.after;
   MountedFiles files(rollout);
   MountedVerdict new_verdict = files.judge(after);
@@ -345,25 +348,26 @@ bool check_with_mounted_files(Rollout& rollout, const Change& change) {
 
   // Check first whether the pods expect a new tempo.yaml that is not stored yet, as Helm's checksum
   // on the pods reveals. Such an update must wait for its ConfigMap.
-  if (tempo_config_map) check_update_for_unstored_config(rollout, *tempo_config_map);
+  if (tempo_config_map) report_if_checksum_is_for_unstored_config(rollout, *tempo_config_map);
   if (rollout.is_refused()) return false;
 
   const MountedVerdict old_verdict =
       change.before.has_same_tempo_containers(after) ? new_verdict : files.judge(change.before);
   report_unread_config_maps(rollout, change, old_verdict, new_verdict);
-  check_unguarded_files(rollout, files, old_verdict, new_verdict);
+  report_mounted_files_outside_policy(rollout, files, old_verdict, new_verdict);
   report_start_failures(rollout, change, old_verdict, new_verdict);
   if (!downgrades_tempo(change.before, after))
     refuse_failing_probes(rollout, files, old_verdict, new_verdict);
-  if (adds_or_removes_large_file(change, old_verdict, new_verdict))
-    rollout.report_possible_loss(pod_template_field);
-  check_losses(rollout, old_verdict, new_verdict, after, files.comparison_budget_and_cache());
+  if (adds_or_removes_oversized_config_map(change, old_verdict, new_verdict))
+    rollout.report_possible_trace_loss(pod_template_field);
+  report_workload_trace_losses(rollout, old_verdict, new_verdict, after,
+                               files.comparison_budget_and_cache());
 
-  // Check the policy's limits on settings such as the retention. check_workload_limits() itself
-  // reports violations by a flag or the image. Violations in a file become warnings below, because
-  // the workload did not cause them.
+  // Check the policy's limits on settings such as the retention.
+  // check_workload_against_policy_limits() itself reports violations by a flag or the image.
+  // Violations in a file become warnings below, because the workload did not cause them.
   std::set<MountedFinding> limits_broken_by_files =
-      check_workload_limits(rollout, old_verdict, new_verdict);
+      check_workload_against_policy_limits(rollout, old_verdict, new_verdict);
   new_verdict.nonfatal_findings.merge(limits_broken_by_files);
 
   // If a new workload was refused, the cause may be that its new ConfigMap is not stored yet. Do
@@ -371,7 +375,7 @@ bool check_with_mounted_files(Rollout& rollout, const Change& change) {
   if (tempo_config_map && find_unknown_flags(after).empty())
     hint_at_unstored_config_if_creation_refused(rollout, *tempo_config_map);
   report_new_warnings(rollout, files, after, old_verdict, new_verdict);
-  return rollout.question.fetched.may_read_config_maps && new_verdict.loads_all_files();
+  return rollout.question.fetched.may_read_config_maps && new_verdict.tempo_would_load_all_files();
 }
 
 // Warns if the write adds prometheus.io/scrape to the pods while the policy also adds it to their
@@ -409,7 +413,7 @@ void check_scaling_down(Rollout& rollout) {
     const TempoContainer& after = container_spec(container).process;
     TempoContainer before = after;
     before.replicas = replicas_of(request.old_object);
-    if (auto problem = tempo::check_fewer_live_stores({&before, 1}, {&after, 1}))
+    if (auto problem = tempo::check_live_store_scale_down({&before, 1}, {&after, 1}))
       return rollout.add("spec.replicas", *std::move(problem), {Evidence::advice});
   }
 }
@@ -418,7 +422,7 @@ bool is_refusal_awaiting_config_map(const policy::Finding& finding) {
   return finding.evidence.has(Evidence::awaits_config_map) && denies(finding);
 }
 
-bool is_strict_dry_run(const Rollout& rollout) {
+bool is_dry_run_with_strict_updates(const Rollout& rollout) {
   return rollout.request.dry_run && policy::has_strict_updates(rollout.policy);
 }
 
@@ -440,13 +444,14 @@ void check_container_command(Rollout& rollout, const Workload& workload) {
 }
 
 // Checks the new pod template, and drops the findings that would only distract the user.
-void check_change(Rollout& rollout, const Change& change) {
+void check_workload_change(Rollout& rollout, const Change& change) {
   const bool may_lose_traces =
       rollout.request.old_object.present() && changes_pod_spec(rollout.request);
   if (!change.after) return rollout.report_object_too_large(pod_template_field, may_lose_traces);
-  if (!change.is_comparable && may_lose_traces) rollout.report_possible_loss(pod_template_field);
+  if (!change.is_comparable && may_lose_traces)
+    rollout.report_possible_trace_loss(pod_template_field);
   const Workload& after = *change.after;
-  const bool loads_all_files = check_with_mounted_files(rollout, change);
+  const bool tempo_would_load_all_files = run_checks_on_mounted_files(rollout, change);
   auto& findings = rollout.decision.findings;
 
   // If the workload is refused because its new tempo.yaml is not stored yet, keep only that
@@ -456,12 +461,12 @@ void check_change(Rollout& rollout, const Change& change) {
     findings = {*refusal};
     return;
   }
-  if (is_strict_dry_run(rollout) && !findings.empty()) {
+  if (is_dry_run_with_strict_updates(rollout) && !findings.empty()) {
     // Keep only the most important finding, because many may be false alarms. Flux applies all
     // objects as a dry run before it stores any, so even a valid upgrade is checked against the old
     // ConfigMaps.
     findings = {std::ranges::max(findings, {}, importance_of)};
-  } else if (!loads_all_files) {
+  } else if (!tempo_would_load_all_files) {
     // A wrong version label matters only if the image's Tempo might not load the files.
     check_version_label(rollout, change.before, after);
   }
@@ -474,9 +479,10 @@ void check_change(Rollout& rollout, const Change& change) {
 }  // namespace
 
 std::vector<std::string> list_workload_config_maps(const Rollout& rollout) {
-  if (!needs_check(rollout)) return {};
+  if (!workload_write_needs_check(rollout)) return {};
   // The old workload mounts the same ConfigMaps as the new one, so it need not be parsed.
-  if (checks_restarts(rollout) && keeps_arguments_and_mounts(rollout.request))
+  if (should_check_plain_restarts(rollout) &&
+      leaves_arguments_and_mounts_unchanged(rollout.request))
     return read_workload(rollout, rollout.request.object).value_or(Workload()).config_map_names();
   const auto change = read_workload_change(rollout);
   if (!change || !change->after) return {};
@@ -487,7 +493,7 @@ std::vector<std::string> list_workload_config_maps(const Rollout& rollout) {
 
 void judge_workload(Rollout& rollout) {
   check_duplicate_scraping(rollout);
-  if (const auto change = read_workload_change(rollout)) check_change(rollout, *change);
+  if (const auto change = read_workload_change(rollout)) check_workload_change(rollout, *change);
   check_scaling_down(rollout);
 }
 

@@ -58,21 +58,22 @@ Diagnostic describe_flag_violation(const MountedViolation& violation, const Flag
 
 // Returns whether Tempo's default for all tenants exceeds a limit of the policy, and that violation
 // is an error rather than a warning.
-bool is_error_about_defaults(const MountedViolation& violation) {
+bool is_error_for_default_above_policy_limit(const MountedViolation& violation) {
   return violation.finding.code == code::configmap_defaults_above_limit.code &&
          !violation.evidence.has(policy::Evidence::advice);
 }
 
 // Returns whether both workloads read the same tempo.yaml, and the stored workload can run with
 // that file. Then only the image or a variable can have changed one of the file's settings.
-bool keeps_working_config(const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
+bool keeps_same_loadable_tempo_yaml(const MountedVerdict& old_verdict,
+                                    const MountedVerdict& new_verdict) {
   const std::string& old_config_map = old_verdict.tempo_config_map_name;
   const std::string& new_config_map = new_verdict.tempo_config_map_name;
   const bool had_fatal_finding = !old_verdict.fatal_findings.empty();
   return !new_config_map.empty() && old_config_map == new_config_map && !had_fatal_finding;
 }
 
-Diagnostic describe_raised_default(const MountedViolation& violation) {
+Diagnostic describe_new_default_above_policy_limit(const MountedViolation& violation) {
   Diagnostic problem = diagnostic(
       code::configmap_defaults_above_limit, Position(),
       "in the new pods, the default breaks a limit of the policy: " + violation.limit.demand,
@@ -108,8 +109,9 @@ void report_violation(Rollout& rollout, const MountedViolation& violation, Diagn
 
 }  // namespace
 
-std::set<MountedFinding> check_workload_limits(Rollout& rollout, const MountedVerdict& old_verdict,
-                                               const MountedVerdict& new_verdict) {
+std::set<MountedFinding> check_workload_against_policy_limits(Rollout& rollout,
+                                                              const MountedVerdict& old_verdict,
+                                                              const MountedVerdict& new_verdict) {
   // Two violations have the same identity if their limit, tenant and value are equal.
   std::set<std::string_view> old_identities;
   for (const MountedViolation& violation : old_verdict.violations)
@@ -123,8 +125,9 @@ std::set<MountedFinding> check_workload_limits(Rollout& rollout, const MountedVe
     // and otherwise on a mounted file.
     if (!std::ranges::equal(before, after, &tempo::Setting::is_same))
       report_violation(rollout, violation, describe_flag_violation(violation, before, after));
-    else if (is_error_about_defaults(violation) && keeps_working_config(old_verdict, new_verdict))
-      report_violation(rollout, violation, describe_raised_default(violation));
+    else if (is_error_for_default_above_policy_limit(violation) &&
+             keeps_same_loadable_tempo_yaml(old_verdict, new_verdict))
+      report_violation(rollout, violation, describe_new_default_above_policy_limit(violation));
     else if (!violation.finding.config_map.empty())
       caused_by_files.insert(violation.finding);
   }

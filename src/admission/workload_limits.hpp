@@ -14,8 +14,7 @@ namespace tempo_admission::admission {
 //
 // A violation that the workload's flags or image cause is added to `rollout`. A violation that a
 // mounted file causes is only returned, so that the caller can report it as a warning.
-[[nodiscard]] std::set<MountedFinding> check_workload_limits(Rollout& rollout,
-                                                             const MountedVerdict& old_verdict,
-                                                             const MountedVerdict& new_verdict);
+[[nodiscard]] std::set<MountedFinding> check_workload_against_policy_limits(
+    Rollout& rollout, const MountedVerdict& old_verdict, const MountedVerdict& new_verdict);
 
 }  // namespace tempo_admission::admission

@@ -49,8 +49,9 @@ std::string serialize_pod_settings(const Workload& workload) {
 // Warns of an upgrade that stops halfway: the tempo.yaml for Tempo 3 is stored, but the workload is
 // refused. The compactor of Tempo 2 then keeps running. It looks for the retention in another field
 // than Tempo 3 does, and so may delete traces early.
-void warn_about_old_compactor(Rollout& rollout, const MountedVerdict& old_verdict,
-                              const MountedVerdict& new_verdict, policy::SharedWork work) {
+void warn_if_v2_compactor_ignores_retention(Rollout& rollout, const MountedVerdict& old_verdict,
+                                            const MountedVerdict& new_verdict,
+                                            policy::SharedWork work) {
   const bool ran_tempo_before = old_verdict.runs_tempo();
   // Build a `Setup` for the compactor, which may be a different workload from this one. It runs the
   // old version of Tempo with the file that is stored now, just as `old_verdict` assumes.
@@ -62,8 +63,8 @@ void warn_about_old_compactor(Rollout& rollout, const MountedVerdict& old_verdic
         policy::ChosenVersion{.version = tempo::Version::v2_10, .doubt = {}, .other_versions = {}};
   }
   compactor_setup.containers = {{.name = "compactor", .arguments = {"-target=compactor"}}};
-  auto warning =
-      check_unread_retention(rollout.policy, compactor_setup, code::change_not_known, work);
+  auto warning = check_for_ignored_retention_setting(rollout.policy, compactor_setup,
+                                                     code::change_not_known, work);
   if (!warning) return;
   const auto is_same_warning = [](const policy::Finding& finding) {
     return finding.what.detail == Detail::unread_retention;
@@ -76,9 +77,9 @@ void warn_about_old_compactor(Rollout& rollout, const MountedVerdict& old_verdic
 
 }  // namespace
 
-void check_losses(Rollout& rollout, const MountedVerdict& old_verdict,
-                  const MountedVerdict& new_verdict, const Workload& workload,
-                  policy::SharedWork work) {
+void report_workload_trace_losses(Rollout& rollout, const MountedVerdict& old_verdict,
+                                  const MountedVerdict& new_verdict, const Workload& workload,
+                                  policy::SharedWork work) {
   const std::vector<policy::Setup>& before = old_verdict.setups;
   const std::vector<policy::Setup>& after = new_verdict.setups;
   // Compare each new Tempo container with the old one at the same index, or else with the last old
@@ -92,7 +93,7 @@ void check_losses(Rollout& rollout, const MountedVerdict& old_verdict,
       rollout.add(pod_template_field, std::move(loss.finding), loss.handling);
   }
   if (rollout.is_refused() && !after.empty())
-    warn_about_old_compactor(rollout, old_verdict, new_verdict, work);
+    warn_if_v2_compactor_ignores_retention(rollout, old_verdict, new_verdict, work);
 }
 
 }  // namespace tempo_admission::admission

@@ -19,8 +19,8 @@ namespace tempo_admission::admission {
 // If the write is refused, this also warns when the old version of Tempo would ignore the retention
 // in the stored tempo.yaml. Helm may already have stored the file for the new version, and the
 // refusal leaves the old version running with it.
-void check_losses(Rollout& rollout, const MountedVerdict& old_verdict,
-                  const MountedVerdict& new_verdict, const Workload& workload,
-                  policy::SharedWork work);
+void report_workload_trace_losses(Rollout& rollout, const MountedVerdict& old_verdict,
+                                  const MountedVerdict& new_verdict, const Workload& workload,
+                                  policy::SharedWork work);
 
 }  // namespace tempo_admission::admission

@@ -54,7 +54,7 @@ namespace {
 // Returns whether this workload reports the warnings that are common to all components of its Helm
 // release, so that each appears once. The workload that receives spans, usually the distributor,
 // has this job, because every release has one.
-bool represents_release(const Workload& workload) {
+bool reports_warnings_for_whole_helm_release(const Workload& workload) {
   return std::ranges::any_of(workload.containers(), [](const discovery::Container& container) {
     return is_one_of(container.reader.process.value_of("target"),
                      {"", "all", "distributor", "scalable-single-binary"});
@@ -63,7 +63,7 @@ bool represents_release(const Workload& workload) {
 
 // Returns whether the container has the probes that a chart generates for all components: the
 // container belongs to a release, no flag changes its HTTP port, and it declares every probed port.
-bool has_standard_probes(const discovery::Container& container) {
+bool has_chart_default_probes(const discovery::Container& container) {
   const TempoContainer& process = container.reader.process;
   return !container.release.empty() && !process.may_set(tempo::http_port_flag) &&
          std::ranges::all_of(process.probed_ports, &ProbedPort::is_declared);
@@ -71,7 +71,7 @@ bool has_standard_probes(const discovery::Container& container) {
 
 // Returns whether a default for tenants, such as their ingestion rate, breaks a limit of the
 // webhook's policy. The default may be built into Tempo, or written in tempo.yaml.
-bool is_default_above_limit(const MountedFinding& finding) {
+bool is_default_above_policy_limit(const MountedFinding& finding) {
   return finding.code == code::configmap_defaults_above_limit.code;
 }
 
@@ -107,9 +107,8 @@ bool is_newly_created(const kube::Object& config_map, const policy::Question& qu
 // Returns the codes that the webhook reports for the creation of this ConfigMap. `fetched` has the
 // other ConfigMaps that the check may read. Findings that apply only to some Tempo versions are
 // omitted. The workload's review reports those, because its image shows the version.
-std::set<std::string, std::less<>> replay_config_map_review(const Rollout& rollout,
-                                                            const kube::Object& config_map,
-                                                            const policy::Fetched& fetched) {
+std::set<std::string, std::less<>> list_codes_reported_for_config_map(
+    const Rollout& rollout, const kube::Object& config_map, const policy::Fetched& fetched) {
   const kube::AdmissionRequest request =
       kube::config_map_request(rollout.request.namespace_name, /*stored=*/{}, config_map);
   std::set<std::string, std::less<>> codes;
@@ -122,10 +121,10 @@ std::set<std::string, std::less<>> replay_config_map_review(const Rollout& rollo
 
 // Decides which findings this workload reports, so that the user sees each warning only once for a
 // whole Helm release.
-class ReleaseWarningFilter {
+class DuplicateWarningFilter {
  public:
-  ReleaseWarningFilter(const Rollout& rollout, MountedFiles& files, const Workload& workload,
-                       const MountedVerdict& old_verdict, const MountedVerdict& new_verdict)
+  DuplicateWarningFilter(const Rollout& rollout, MountedFiles& files, const Workload& workload,
+                         const MountedVerdict& old_verdict, const MountedVerdict& new_verdict)
       : rollout_(rollout),
         files_(files),
         workload_(workload),
@@ -133,8 +132,9 @@ class ReleaseWarningFilter {
         new_verdict_(new_verdict) {}
 
   [[nodiscard]] bool should_report(const MountedFinding& finding) {
-    return may_be_new(finding) &&
-           (represents_release(workload_) || is_caused_by_own_pod(finding)) &&
+    return may_be_introduced_by_this_write(finding) &&
+           (reports_warnings_for_whole_helm_release(workload_) ||
+            is_specific_to_this_workload(finding)) &&
            !was_reported_for_config_map(finding);
   }
 
@@ -154,13 +154,13 @@ class ReleaseWarningFilter {
     return checksum.after != checksum.before && !rollout_.request.dry_run;
   }
 
-  [[nodiscard]] bool keeps_tempo_yaml() const {
+  [[nodiscard]] bool is_tempo_yaml_unchanged() const {
     const bool mounts_same_config_map =
         old_verdict_.tempo_config_map_name == new_verdict_.tempo_config_map_name;
     return !restarts_for_new_config() && mounts_same_config_map;
   }
 
-  [[nodiscard]] bool occurs_more_often_now(const MountedFinding& finding) const {
+  [[nodiscard]] bool occurs_more_often_after_write(const MountedFinding& finding) const {
     return count_findings_of_same_kind(finding, new_verdict_) >
            count_findings_of_same_kind(finding, old_verdict_);
   }
@@ -170,14 +170,14 @@ class ReleaseWarningFilter {
   [[nodiscard]] bool is_disproved_by_ready_pods(const MountedFinding& finding) const {
     const kube::Object& stored_workload = rollout_.request.old_object;
     const auto config_map = files_.read_config_map(finding.config_map);
-    return !occurs_more_often_now(finding) && kube::is_rollout_complete(stored_workload) &&
+    return !occurs_more_often_after_write(finding) && kube::is_rollout_complete(stored_workload) &&
            config_map && config_map_predates_pods(*config_map, stored_workload);
   }
 
   // Returns whether this write may have introduced the finding. Comparing the old and the new
   // verdict is not always enough. Both were computed with the tempo.yaml that is stored now, so a
   // new mistake in that file appears in both.
-  [[nodiscard]] bool may_be_new(const MountedFinding& finding) const {
+  [[nodiscard]] bool may_be_introduced_by_this_write(const MountedFinding& finding) const {
     // Always report a finding that may cause an outage when the pods restart for a new file, even
     // at the risk of repeating the warning.
     if (restarts_for_new_config() && find_finding(finding.code)->may_disrupt) return true;
@@ -194,32 +194,32 @@ class ReleaseWarningFilter {
       // The exception is a default that breaks a policy limit, because an upgrade can raise Tempo's
       // built-in defaults.
       const bool looks_like_upgrade = restarts_for_new_config();
-      return looks_like_upgrade && is_default_above_limit(finding);
+      return looks_like_upgrade && is_default_above_policy_limit(finding);
     }
 
     // Report a failing probe even if the old verdict has it too. The probe may still work today,
     // because the running pods may listen on the port of an earlier tempo.yaml.
     if (is_probe_that_must_fail(finding.detail)) return true;
-    return occurs_more_often_now(finding);
+    return occurs_more_often_after_write(finding);
   }
 
   // Returns whether the finding is specific to this workload. Such a finding cannot be left to the
   // review of the distributor, which reports the findings that all components share.
-  [[nodiscard]] bool is_caused_by_own_pod(const MountedFinding& finding) {
+  [[nodiscard]] bool is_specific_to_this_workload(const MountedFinding& finding) {
     // If a chart's standard probes fail, the distributor's fail too, and its review reports them.
     if (is_probe_that_must_fail(finding.detail))
-      return !std::ranges::all_of(workload_.containers(), has_standard_probes);
+      return !std::ranges::all_of(workload_.containers(), has_chart_default_probes);
     if (find_finding(finding.code)->is_about_pod) return true;
     // A mistake in the Kafka partitions is found only for the components that read from Kafka.
     if (finding.code == code::config_kafka_partitions.code) return true;
-    return is_new_workload() ? is_caused_by_added_component(finding)
+    return is_new_workload() ? is_missing_expand_env_in_new_component(finding)
                              : is_caused_by_pod_edit(finding);
   }
 
   // Returns whether the finding is that a component added to a running release lacks the flag
   // -config.expand-env. In a first install, the distributor is created too, and reports the missing
   // flag for all components.
-  [[nodiscard]] bool is_caused_by_added_component(const MountedFinding& finding) {
+  [[nodiscard]] bool is_missing_expand_env_in_new_component(const MountedFinding& finding) {
     return finding.code == code::config_unexpanded_env.code && !is_first_install();
   }
 
@@ -227,7 +227,7 @@ class ReleaseWarningFilter {
   [[nodiscard]] bool is_caused_by_pod_edit(const MountedFinding& finding) const {
     const bool changes_arguments =
         !std::ranges::equal(old_verdict_.setups, new_verdict_.setups, have_same_arguments);
-    if (changes_arguments) return occurs_more_often_now(finding);
+    if (changes_arguments) return occurs_more_often_after_write(finding);
 
     // Leave other edits of a Helm release, such as a new image, to the distributor's review. The
     // distributor usually gets the same edit.
@@ -238,23 +238,25 @@ class ReleaseWarningFilter {
 
     // The workload is not part of a release. If its tempo.yaml is unchanged, the pod edit is the
     // cause.
-    return keeps_tempo_yaml();
+    return is_tempo_yaml_unchanged();
   }
 
   // Returns whether the review of the finding's ConfigMap has already reported the same code. For
   // most codes, that review is replayed once, without other ConfigMaps, and its codes are cached.
   [[nodiscard]] bool was_reported_for_config_map(const MountedFinding& finding) {
-    if (is_default_above_limit(finding)) return was_default_above_limit_reported(finding);
+    if (is_default_above_policy_limit(finding))
+      return was_default_violation_already_reported(finding);
     const auto [codes, is_first] = codes_by_config_map_.try_emplace(finding.config_map);
     if (const auto object = files_.read_config_map(finding.config_map); object && is_first)
-      codes->second = replay_config_map_review(rollout_, *object, policy::nothing_fetched);
+      codes->second =
+          list_codes_reported_for_config_map(rollout_, *object, policy::nothing_fetched);
     return codes->second.contains(finding.code);
   }
 
   // Returns whether the review of tempo.yaml has already reported that a default breaks a policy
   // limit. The limit may apply only if a certain ConfigMap exists, such as "team-overrides". The
   // real review fetches that ConfigMap, so this replay gets the fetched ConfigMaps too.
-  [[nodiscard]] bool was_default_above_limit_reported(const MountedFinding& finding) {
+  [[nodiscard]] bool was_default_violation_already_reported(const MountedFinding& finding) {
     policy::Fetched seen_by_review = rollout_.question.fetched;
     // For a new workload, assume that tempo.yaml was created before the other ConfigMaps. The real
     // order is unknown, and this assumption misses no warning.
@@ -262,8 +264,8 @@ class ReleaseWarningFilter {
       for (auto& [name, config_map] : seen_by_review.config_maps)
         config_map = {.failure = "it does not exist", .is_absent = true};
     const auto config = files_.read_config_map(finding.config_map);
-    return config &&
-           replay_config_map_review(rollout_, *config, seen_by_review).contains(finding.code);
+    return config && list_codes_reported_for_config_map(rollout_, *config, seen_by_review)
+                         .contains(finding.code);
   }
 
   const Rollout& rollout_;
@@ -301,7 +303,7 @@ policy::Finding make_warning(const Rollout& rollout, const MountedFinding& findi
 void report_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
                          const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
   if (rollout.is_refused()) return;
-  ReleaseWarningFilter filter(rollout, files, workload, old_verdict, new_verdict);
+  DuplicateWarningFilter filter(rollout, files, workload, old_verdict, new_verdict);
   std::set<std::pair<FindingKind, policy::Mode>> seen_kinds;
   for (const MountedFinding& finding : new_verdict.nonfatal_findings)
     if (seen_kinds.emplace(kind_of(finding), finding.mode).second && filter.should_report(finding))

@@ -50,7 +50,7 @@ bool read_chunk(int descriptor, std::string& text) {
 // Detaches the child from the terminal, and sets its directory, standard input and standard error.
 // This runs between fork and exec, so it only makes system calls. Standard input is an in-memory
 // file, so that the input is never written to disk.
-bool ChildProcess::detach(const DetachedOptions& detached) const {
+bool ChildProcess::set_up_detached_child(const DetachedOptions& detached) const {
   const int input = ::memfd_create("input", MFD_CLOEXEC);
   const auto size = static_cast<ssize_t>(detached.input.size());
   return ::setsid() >= 0 && ::chdir(detached.directory.c_str()) == 0 &&
@@ -74,7 +74,7 @@ ChildProcess::ChildProcess(std::vector<std::string> args, std::optional<Detached
         std::signal(SIGPIPE, SIG_DFL) != SIG_ERR && ::dup2(pipe_fds[1], STDOUT_FILENO) >= 0) {
       if (!detached)
         ::execvp(argv[0], argv.data());
-      else if (detach(*detached))
+      else if (set_up_detached_child(*detached))
         ::execve(detached->program.c_str(), argv.data(), environment.data());
     }
     ::_exit(exit_not_started);

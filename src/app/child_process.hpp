@@ -40,7 +40,7 @@ class ChildProcess {
   [[nodiscard]] std::string errors() const;
 
  private:
-  [[nodiscard]] bool detach(const DetachedOptions& detached) const;
+  [[nodiscard]] bool set_up_detached_child(const DetachedOptions& detached) const;
   [[nodiscard]] std::optional<Error> reason_to_abort(std::chrono::steady_clock::time_point deadline,
                                                      std::size_t output_bytes) const;
 

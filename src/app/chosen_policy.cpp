@@ -29,7 +29,7 @@ Result<ChosenPolicy> read_installed_policy(const std::string& registration,
                                            const PolicyChoice& choice,
                                            client::ClusterAccess cluster, Probing probing) {
   const auto kubectl =
-      prepare_cluster_access(cluster, CurrentContext::used, installed_policy_timeout);
+      prepare_cluster_access(cluster, CurrentContextFallback::used, installed_policy_timeout);
   if (!kubectl) return failure("--policy installed needs a cluster: " + kubectl.error().message);
   auto api = client::ApiServer::open(cluster);
   if (!api) return tl::unexpected(api.error());
@@ -48,7 +48,7 @@ Result<ChosenPolicy> read_installed_policy(const std::string& registration,
 
 Result<ChosenPolicy> read_chosen_policy(const PolicyChoice& choice, client::ClusterAccess cluster,
                                         Probing probing) {
-  if (const auto registration = parse_registration_name(choice.source))
+  if (const auto registration = parse_installed_policy_argument(choice.source))
     return read_installed_policy(*registration, choice, std::move(cluster), probing);
   return read_policy_text(choice.source).map([&](PolicyText text) {
     return ChosenPolicy{std::move(text), choice};

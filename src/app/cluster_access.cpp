@@ -123,7 +123,7 @@ ShellCommand kubectl_command_for(const client::ClusterAccess& access) {
 }
 
 Result<Kubectl> prepare_cluster_access(client::ClusterAccess& access,
-                                       CurrentContext current_context,
+                                       CurrentContextFallback current_context,
                                        std::chrono::milliseconds timeout) {
   const bool has_context_flags = !(access.kubeconfig + access.context).empty();
   const bool has_direct_flags = !(access.url + access.token_file + access.ca_file).empty();
@@ -134,7 +134,7 @@ Result<Kubectl> prepare_cluster_access(client::ClusterAccess& access,
   }
   if (has_direct_flags)
     return failure("--context and --kubeconfig cannot be combined with the flags --kube-*");
-  if (current_context == CurrentContext::refused && access.context.empty())
+  if (current_context == CurrentContextFallback::refused && access.context.empty())
     return failure("--apply does not write to the current context; give --context or --kube-url");
   const auto context = find_context(access, timeout);
   if (!context)

@@ -16,13 +16,13 @@
 namespace tempo_admission::app {
 
 // Whether a command may fall back to kubectl's current context.
-enum class CurrentContext : bool { used, refused };
+enum class CurrentContextFallback : bool { used, refused };
 
 // Prepares `access` so that `ApiServer` can open it any number of times. For a kubectl context,
 // this prints the context's name, starts `kubectl proxy` and returns that process, which must
 // outlive all requests. For direct access, the returned pointer is null.
 [[nodiscard]] Result<std::unique_ptr<ChildProcess>> prepare_cluster_access(
-    client::ClusterAccess& access, CurrentContext current_context,
+    client::ClusterAccess& access, CurrentContextFallback current_context,
     std::chrono::milliseconds timeout);
 
 // If `file` is a pipe, which can be read only once, copies its token to an in-memory file and

@@ -8,7 +8,7 @@
 
 namespace tempo_admission::app {
 
-class EventPace {
+class EventRateLimiter {
  public:
   // Returns the time at which the next Event may be sent, which may be in the past.
   [[nodiscard]] client::Deadline reserve_send_time() {

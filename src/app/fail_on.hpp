@@ -25,7 +25,9 @@ class FailOn {
 
   constexpr void add(FailOn others) { bits_ |= others.bits_; }
   [[nodiscard]] constexpr bool has(FailCause cause) const { return (bits_ & bit_of(cause)) != 0; }
-  [[nodiscard]] constexpr bool has_all(FailOn others) const { return (others.bits_ & ~bits_) == 0; }
+  [[nodiscard]] constexpr bool contains_all(FailOn others) const {
+    return (others.bits_ & ~bits_) == 0;
+  }
   [[nodiscard]] constexpr bool is_never() const { return bits_ == 0; }
 
   friend bool operator==(const FailOn&, const FailOn&) = default;
@@ -36,27 +38,27 @@ class FailOn {
   unsigned bits_ = 0;
 };
 
-struct FailOnWord {
+struct FailOnChoice {
   std::string_view word;
   FailOn causes;
 };
 
 inline constexpr std::array fail_on_words = {
-    FailOnWord{"error", {FailCause::error}},
-    FailOnWord{"warning", {FailCause::error, FailCause::warning}},
-    FailOnWord{"not-judged", {FailCause::error, FailCause::not_judged}},
-    FailOnWord{"loss", {FailCause::error, FailCause::loss}},
-    FailOnWord{"never", FailOn()},
+    FailOnChoice{"error", {FailCause::error}},
+    FailOnChoice{"warning", {FailCause::error, FailCause::warning}},
+    FailOnChoice{"not-judged", {FailCause::error, FailCause::not_judged}},
+    FailOnChoice{"loss", {FailCause::error, FailCause::loss}},
+    FailOnChoice{"never", FailOn()},
 };
 
 [[nodiscard]] inline std::vector<std::string_view> fail_on_names() {
   std::vector<std::string_view> names;
-  for (const FailOnWord& row : fail_on_words) names.push_back(row.word);
+  for (const FailOnChoice& row : fail_on_words) names.push_back(row.word);
   return names;
 }
 
 [[nodiscard]] constexpr std::optional<FailOn> parse_fail_on_word(std::string_view word) {
-  for (const FailOnWord& row : fail_on_words)
+  for (const FailOnChoice& row : fail_on_words)
     if (row.word == word) return row.causes;
   return std::nullopt;
 }

@@ -9,7 +9,7 @@
 namespace tempo_admission::app {
 namespace {
 
-void add_policy_webhooks(CLI::App& policy, std::optional<Command>& chosen_command) {
+void add_policy_webhooks_subcommand(CLI::App& policy, std::optional<Command>& chosen_command) {
   CLI::App& sub =
       *policy.add_subcommand("webhooks", "Print the webhook configurations for a policy");
   auto& webhooks = command_of<PolicyWebhooksCommand>(sub, chosen_command);
@@ -38,7 +38,7 @@ void add_values_dir_flag(CLI::App& sub, PolicyChoice& policy) {
       ->type_name("DIR");
 }
 
-void add_policy_test(CLI::App& policy, std::optional<Command>& chosen_command) {
+void add_policy_test_subcommand(CLI::App& policy, std::optional<Command>& chosen_command) {
   CLI::App& sub = *policy.add_subcommand(
       "test", "Test a policy with example objects and their expected results");
   auto& test = command_of<PolicyTestCommand>(sub, chosen_command);
@@ -81,8 +81,8 @@ void add_policy(CLI::App& sub, std::optional<Command>& chosen_command) {
       ->envname(environment_twin("--print"))
       ->excludes("--webhooks");
 
-  add_policy_test(sub, chosen_command);
-  add_policy_webhooks(sub, chosen_command);
+  add_policy_test_subcommand(sub, chosen_command);
+  add_policy_webhooks_subcommand(sub, chosen_command);
   command_of<PolicyPrintCommand>(add("default", "Print the built-in default policy"),
                                  chosen_command);
   CLI::App& preset_app = add("preset", "Print a built-in policy");

@@ -44,7 +44,7 @@ void add_tls_flags(CLI::App& sub, ServeCommand& serve) {
       ->type_name("NAME");
 }
 
-void add_limit_flags(NumberFlags numbers, server::Limits& limits) {
+void add_http_limit_flags(NumberFlags numbers, server::Limits& limits) {
   numbers.bytes("--max-body-bytes", limits.body_bytes, {kib, 2 * gib},
                 "Maximum size of a request body; above it: 413");
   numbers.bytes("--max-in-flight-bytes", limits.in_flight_bytes, {16 * kib, 64 * gib},
@@ -63,7 +63,7 @@ void add_limit_flags(NumberFlags numbers, server::Limits& limits) {
                 "Bytes to read of a refused body, so that the client can read the answer");
 }
 
-void add_json_flags(NumberFlags numbers, kube::JsonLimits& limits) {
+void add_json_parser_limit_flags(NumberFlags numbers, kube::JsonLimits& limits) {
   numbers.count("--max-json-depth", limits.max_depth, {10, 10'000},
                 "Maximum nesting of a review; above it: 400");
   numbers.count("--max-json-values", limits.max_values, {10, 100'000'000},
@@ -107,7 +107,7 @@ void add_lifecycle_flags(CLI::App& sub, ServeCommand& serve) {
       ->check(CLI::IsMember({"trace", "debug", "info", "warn", "error", "off"}).description(""));
 }
 
-void add_request_flags(CLI::App& sub, ServeCommand& serve) {
+void add_api_server_request_flags(CLI::App& sub, ServeCommand& serve) {
   add_switch(
       sub, "--read-configmaps", [&serve] { serve.reads_config_maps = true; },
       "Read ConfigMaps from the API server, to check a workload with those that it mounts, and "
@@ -151,10 +151,10 @@ void add_serve_flags(CLI::App& sub, ServeCommand& serve) {
       ->check(is_not_negative);
   add_lifecycle_flags(sub, serve);
   begin_group(sub, "Requests to the API server");
-  add_request_flags(sub, serve);
+  add_api_server_request_flags(sub, serve);
   begin_group(sub, "Limits");
-  add_limit_flags(numbers, serve.limits);
-  add_json_flags(numbers, serve.json_limits);
+  add_http_limit_flags(numbers, serve.limits);
+  add_json_parser_limit_flags(numbers, serve.json_limits);
   begin_group(sub, "Timeouts");
   add_timeout_flags(numbers, serve.limits);
   sub.footer(

@@ -16,7 +16,8 @@ namespace {
 constexpr std::string_view truncation_mark = "...";
 
 // Appends code points until the next one would exceed `limit_bytes` of output.
-void append_fitting_code_points(TextBuffer& out, std::string_view text, std::size_t limit_bytes) {
+void append_code_points_within_limit(TextBuffer& out, std::string_view text,
+                                     std::size_t limit_bytes) {
   const std::size_t start = out.text().size();
   while (!text.empty()) {
     const std::size_t previous_size = out.text().size();
@@ -27,14 +28,14 @@ void append_fitting_code_points(TextBuffer& out, std::string_view text, std::siz
   }
 }
 
-void append_bounded(TextBuffer& out, std::string_view text, std::size_t limit_bytes) {
+void append_escaped_and_truncated(TextBuffer& out, std::string_view text, std::size_t limit_bytes) {
   const std::size_t start = out.text().size();
   append_json_string_content(out, text.substr(0, limit_bytes));
   const std::size_t escaped_size = out.text().size() - start;
   if (text.size() <= limit_bytes && escaped_size <= limit_bytes) return;
   if (escaped_size != limit_bytes) {
     out.truncate(start);
-    append_fitting_code_points(out, text, limit_bytes);
+    append_code_points_within_limit(out, text, limit_bytes);
   }
   out.append(truncation_mark);
 }
@@ -43,8 +44,8 @@ void append_bounded(TextBuffer& out, std::string_view text, std::size_t limit_by
 
 JsonWriter& JsonWriter::text(const JsonName& name, std::string_view value,
                              std::size_t limit_bytes) {
-  out_.append(name.string_member_prefix(out_.last() == '{'));
-  append_bounded(out_, value, limit_bytes);
+  out_.append(name.name_with_opening_value_quote(out_.last() == '{'));
+  append_escaped_and_truncated(out_, value, limit_bytes);
   return put('"');
 }
 
@@ -68,7 +69,7 @@ JsonWriter& JsonWriter::base64(const JsonName& name, std::string_view bytes) {
 
 JsonWriter& JsonWriter::item(std::string_view value, std::size_t limit_bytes) {
   put_comma_if_needed().put('"');
-  append_bounded(out_, value, limit_bytes);
+  append_escaped_and_truncated(out_, value, limit_bytes);
   return put('"');
 }
 
@@ -78,7 +79,7 @@ JsonWriter& JsonWriter::raw(std::string_view json) {
 }
 
 JsonWriter& JsonWriter::begin_member(const JsonName& name) {
-  out_.append(name.member_prefix(out_.last() == '{'));
+  out_.append(name.name_with_colon(out_.last() == '{'));
   return *this;
 }
 

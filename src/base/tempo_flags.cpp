@@ -48,7 +48,7 @@ PassedFlag parse_leading_flag(std::span<const std::string> words) {
 
 // Decides whether Go keeps parsing flags when it expects a flag and finds `word`. A non-flag stops
 // the parsing, and a variable makes the rest uncertain.
-Parsing parsing_state_at(std::string_view word) {
+Parsing flag_parsing_state_after_word(std::string_view word) {
   const std::string_view name = go_flag_name(word);
   if (has_variable_or_template(name.empty() ? word : name)) return Parsing::presumed;
   return name.empty() ? Parsing::after_stray_word : Parsing::parsed;
@@ -56,7 +56,7 @@ Parsing parsing_state_at(std::string_view word) {
 
 // Removes the program name from the start of `words`, if there is one. Returns `presumed` if the
 // program is not Tempo, because a wrapper may not pass the flags on.
-Parsing skip_program(std::span<const std::string>& words) {
+Parsing skip_program_name(std::span<const std::string>& words) {
   if (words.empty() || words.front().starts_with('-')) return Parsing::parsed;
   const bool is_tempo = ('/' + words.front()).ends_with("/tempo");
   words = words.subspan(1);
@@ -84,12 +84,12 @@ bool PassedFlag::is_on() const {
 }
 
 std::vector<PassedFlag> parse_tempo_flags(std::span<const std::string> words) {
-  Parsing parsing = skip_program(words);
+  Parsing parsing = skip_program_name(words);
   std::vector<PassedFlag> flags;
   flags.reserve(words.size());
   for (; !words.empty(); words = words.subspan(1)) {
     if (parsing == Parsing::parsed) {
-      parsing = parsing_state_at(words.front());
+      parsing = flag_parsing_state_after_word(words.front());
       if (parsing == Parsing::after_stray_word && !flags.empty())
         flags.back().stray_word = words.front();
     }

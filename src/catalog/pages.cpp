@@ -20,7 +20,7 @@ std::string page_name(const FindingInfo& info) {
   return std::string(info.code.substr(0, info.code.find('/'))) + ".md";
 }
 
-std::string_view last_group_heading(std::string_view markdown) {
+std::string_view last_level_two_heading(std::string_view markdown) {
   constexpr std::string_view heading = "\n## ";
   const auto at = markdown.rfind(heading);
   if (at == not_found) return {};
@@ -60,7 +60,7 @@ PageSection page_section(const FindingInfo& info) {
   const auto begin = page.find("### " + std::string(info.code) + '\n');
   if (begin == not_found) return {};
   const std::string_view rest = page.substr(begin);
-  return {.group = last_group_heading(page.substr(0, begin)),
+  return {.group = last_level_two_heading(page.substr(0, begin)),
           .markdown = rest.substr(0, std::min(rest.find("\n### "), rest.find("\n## ")))};
 }
 

@@ -38,8 +38,8 @@ namespace {
 
 // Replaces each annotation value that the policy read with `fromFile` by the name of that file.
 // Such values may be secret, and reports end up in CI logs.
-void hide_file_values(std::vector<kube::PatchOp>& patch,
-                      const std::map<std::string, std::string>& file_of_value) {
+void redact_values_read_from_files(std::vector<kube::PatchOp>& patch,
+                                   const std::map<std::string, std::string>& file_of_value) {
   const auto hide = [&file_of_value](std::string& value) {
     const auto file = file_of_value.find(value);
     if (file != file_of_value.end()) value = "<from file " + file->second + ">";
@@ -57,14 +57,15 @@ CheckRun finalize_run(CheckRun run, const CheckOptions& options) {
   assign_results_to_installations(options.installations, run.report);
   mark_already_upgraded(options, run.report);
   for (CheckResult& result : run.report.results)
-    hide_file_values(result.patch, options.file_of_value);
+    redact_values_read_from_files(result.patch, options.file_of_value);
   return run;
 }
 
 // Runs check_texts(). For Helm values that the user listed, it also checks each `--values` file
 // alone, to find errors that a later file hides.
-CheckRun check_with_layers(const policy::Policy& policy, const CheckOptions& options,
-                           std::vector<NamedText> texts) {
+CheckRun check_including_overridden_values(const policy::Policy& policy,
+                                           const CheckOptions& options,
+                                           std::vector<NamedText> texts) {
   if (options.input != InputKind::helm_values || !options.installations.empty())
     return check_texts(policy, options, std::move(texts));
   CheckRun run = check_texts(policy, options, texts);
@@ -72,17 +73,17 @@ CheckRun check_with_layers(const policy::Policy& policy, const CheckOptions& opt
   return run;
 }
 
-CheckReport check_for_version(const policy::Policy& policy, CheckOptions options,
-                              tempo::Version version, const std::vector<NamedText>& texts) {
+CheckReport check_for_tempo_version(const policy::Policy& policy, CheckOptions options,
+                                    tempo::Version version, const std::vector<NamedText>& texts) {
   options.tempo.version = tempo::ParsedVersion{.version = version};
   options.tempo.upgraded_from.reset();
-  return check_with_layers(policy, options, texts).report;
+  return check_including_overridden_values(policy, options, texts).report;
 }
 
 // Returns the callbacks that fix_texts() needs. They must not outlive `policy` and `options`.
-Checks make_fix_checks(const policy::Policy& policy, const CheckOptions& options) {
+Checks make_fix_callbacks(const policy::Policy& policy, const CheckOptions& options) {
   const auto check = [&policy](const CheckOptions& fix_options, std::vector<NamedText> texts) {
-    return check_with_layers(policy, fix_options, std::move(texts));
+    return check_including_overridden_values(policy, fix_options, std::move(texts));
   };
   const auto loses_traces = [&policy, &options](const auto& before, const auto& after) {
     return edits_may_lose_traces(policy, options, resolve_all(policy, options, before).parts,
@@ -96,13 +97,14 @@ Checks make_fix_checks(const policy::Policy& policy, const CheckOptions& options
 CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
                    std::vector<NamedText> texts) {
   const auto is_unpinned = [](const auto* installation) {
-    return find_unpinned_container(*installation) != nullptr;
+    return find_container_with_unpinned_image(*installation) != nullptr;
   };
   if (std::ranges::none_of(options.installations, is_unpinned))
-    return finalize_run(check_with_layers(policy, options, std::move(texts)), options);
-  CheckRun run = check_with_layers(policy, options, texts);
+    return finalize_run(check_including_overridden_values(policy, options, std::move(texts)),
+                        options);
+  CheckRun run = check_including_overridden_values(policy, options, texts);
   const auto recheck = [&](auto version) {
-    return check_for_version(policy, options, version, texts);
+    return check_for_tempo_version(policy, options, version, texts);
   };
   report_unpinned_images(options, recheck, policy::FindingCollector(policy.model(), options.now),
                          run.report);
@@ -112,25 +114,26 @@ CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
 CheckRun resolve_all(const policy::Policy& policy, const CheckOptions& options,
                      std::vector<NamedText> texts) {
   ResolvedInputs resolved = resolve(policy, options, std::move(texts));
-  resolved.initial_run.parts = collect_installation_parts(policy, resolved);
+  resolved.initial_run.parts = collect_partial_installations(policy, resolved);
   return std::move(resolved.initial_run);
 }
 
-CheckRun fix_all(const policy::Policy& policy, const CheckOptions& options,
-                 std::vector<NamedText> texts, const FixTarget& target) {
-  const Checks checks = make_fix_checks(policy, options);
+CheckRun apply_automatic_fixes(const policy::Policy& policy, const CheckOptions& options,
+                               std::vector<NamedText> texts, const FixTarget& target) {
+  const Checks checks = make_fix_callbacks(policy, options);
   return finalize_run(fix_texts(options, std::move(texts), checks, target), options);
 }
 
 CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
                       const std::vector<NamedText>& texts) {
-  const Checks checks = make_fix_checks(policy, options);
+  const Checks checks = make_fix_callbacks(policy, options);
   CheckRun run = checks.check(options, texts);
   std::set<tempo::Version> running;
   for (const CheckResult& result : run.report.results)
     if (result.upgraded_from) running.insert(*result.upgraded_from);
   for (const tempo::Version version : running)
-    note_new_findings(check_for_version(policy, options, version, texts), version, run.report);
+    note_new_findings(check_for_tempo_version(policy, options, version, texts), version,
+                      run.report);
   note_fix_outcomes(report_after_fix(options, texts, checks), run.report);
   return finalize_run(std::move(run), options);
 }
@@ -138,15 +141,16 @@ CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
 CheckReport check_links(const policy::Policy& policy, const CheckOptions& options,
                         std::span<const discovery::Link> links) {
   CheckReport report;
-  judge_links(links, options.namespace_name, policy::FindingCollector(policy.model(), options.now),
-              report);
+  report_network_link_problems(links, options.namespace_name,
+                               policy::FindingCollector(policy.model(), options.now), report);
   return report;
 }
 
 void check_installations(const policy::Policy& policy, const CheckOptions& options,
                          std::vector<ResolvedInstallation> parts, CheckReport& report) {
   const policy::FindingCollector collector(policy.model(), options.now);
-  const ResolvedInstallations installations = join_parts(policy, options.tempo, std::move(parts));
+  const ResolvedInstallations installations =
+      merge_partial_installations(policy, options.tempo, std::move(parts));
   auto findings = check_provisioning(policy, options, installations);
   std::ranges::move(find_storage_conflicts(policy, options, installations.tempos),
                     std::back_inserter(findings));
@@ -156,7 +160,7 @@ void check_installations(const policy::Policy& policy, const CheckOptions& optio
     collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(diagnostic)},
                    .in_file = position,
                    .installations = {tempo.text()}},
-                  report.results.emplace_back(make_file_result(
+                  report.results.emplace_back(make_empty_file_result(
                       place, namespace_name.empty() ? options.namespace_name : namespace_name)));
   }
 }

@@ -17,7 +17,8 @@ CheckRun check_texts(const policy::Policy& policy, const CheckOptions& options,
                      std::vector<NamedText> texts) {
   const ResolvedInputs resolved = resolve(policy, options, std::move(texts));
   CheckRun run = place(judge(policy, options, resolved));
-  if (options.include_installation_parts) run.parts = collect_installation_parts(policy, resolved);
+  if (options.include_installation_parts)
+    run.parts = collect_partial_installations(policy, resolved);
   return run;
 }
 

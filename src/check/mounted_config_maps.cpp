@@ -38,10 +38,10 @@ using discovery::Installation;
 
 // Checks the ConfigMaps that a workload mounts. It treats each ConfigMap as a file with the
 // ConfigMap's name.
-class MountedCheck {
+class MountedConfigMapChecker {
  public:
-  MountedCheck(const policy::Policy& policy, const CheckOptions& options,
-               const ConfigMapsByName& config_maps)
+  MountedConfigMapChecker(const policy::Policy& policy, const CheckOptions& options,
+                          const ConfigMapsByName& config_maps)
       : policy_(policy), options_(options), config_maps_(config_maps) {}
 
   [[nodiscard]] std::vector<Installation> find_installations(
@@ -73,7 +73,8 @@ class MountedCheck {
           file.kind == Content::config ? policy::TextFormat::config : policy::TextFormat::overrides;
       if (auto text = policy::read_config_map_file(object, file.key, limits))
         part.add({format, *std::move(text)},
-                 {.key = file.key, .holder = {.planned = selector_metadata_of(object, file.key)}});
+                 {.key = file.key,
+                  .holder = {.planned = metadata_for_rule_selectors(object, file.key)}});
     }
     return part;
   }
@@ -90,7 +91,7 @@ class MountedCheck {
       if (file.kind == Content::other ||
           std::ranges::count(results, file.file, &CheckResult::name) > 0)
         continue;
-      const Creation creation = config_map_creation(file.file);
+      const Creation creation = make_config_map_create_request(file.file);
       const Subject subject{.file = file.file, .asked = creation};
       for (const InputGroup& group : setups.input_groups_for(subject))
         results.push_back(judge(creation, group.inputs.front()));
@@ -99,7 +100,7 @@ class MountedCheck {
   }
 
  private:
-  [[nodiscard]] Creation config_map_creation(const std::string& name) const {
+  [[nodiscard]] Creation make_config_map_create_request(const std::string& name) const {
     return {.object = {},
             .group = {},
             .version = "v1",
@@ -124,7 +125,7 @@ class MountedCheck {
       input_result.result.findings.push_back({std::move(finding)});
     }
     drop_findings_on_unknown_values(input_result, input.setup.gaps);
-    downgrade_uncertain(input_result.result, input.setup.gaps);
+    downgrade_uncertain_findings(input_result.result, input.setup.gaps);
     return std::move(input_result.result);
   }
 
@@ -140,7 +141,7 @@ MountedCheckResult check_mounted_config_maps(const policy::Policy& policy,
                                              const discovery::FileFacts& workload,
                                              const ConfigMapsByName& config_maps,
                                              const yaml::Limits& unpack_limits) {
-  const MountedCheck check(policy, options, config_maps);
+  const MountedConfigMapChecker check(policy, options, config_maps);
   MountedCheckResult run{.installations = check.find_installations(workload)};
   std::vector<ResolvedInstallation> parts;
   for (const Installation& installation : run.installations) {
@@ -148,8 +149,8 @@ MountedCheckResult check_mounted_config_maps(const policy::Policy& policy,
     parts.push_back(check.load_installation_files(installation, unpack_limits));
   }
   for (const ResolvedInstallation& resolved :
-       join_parts(policy, options.tempo, std::move(parts)).tempos)
-    run.setups.push_back(setup_with_version(policy, options.tempo, resolved));
+       merge_partial_installations(policy, options.tempo, std::move(parts)).tempos)
+    run.setups.push_back(setup_with_chosen_tempo_version(policy, options.tempo, resolved));
   return run;
 }
 

@@ -41,7 +41,7 @@ bool refuses_edit_if_enforced(const policy::Finding& finding) {
          (denies_if_enforced(finding) || finding.what.counts_as_stopping());
 }
 
-bool denies_edit(const policy::Decision& decision, policy::Mode enforced) {
+bool has_blocking_finding_in_mode(const policy::Decision& decision, policy::Mode enforced) {
   return std::ranges::any_of(decision.findings, [&](const policy::Finding& finding) {
     return finding.mode == enforced && refuses_edit_if_enforced(finding);
   });
@@ -49,7 +49,7 @@ bool denies_edit(const policy::Decision& decision, policy::Mode enforced) {
 
 // Returns `terms` adjusted to simulate an edit of every tenant. It also raises the cap on findings,
 // because the report must list every blocked tenant.
-policy::Terms with_every_tenant_edited(policy::Terms terms, const CheckResult& stored) {
+policy::Terms options_for_editing_every_tenant(policy::Terms terms, const CheckResult& stored) {
   constexpr std::size_t max_blocked_edits = 10'000;  // documented in docs/limits.md
   terms.edits_every_tenant = true;
   terms.max_findings = max_blocked_edits;
@@ -64,15 +64,15 @@ policy::Terms with_every_tenant_edited(policy::Terms terms, const CheckResult& s
 // its rule is not in the policy's strictest mode. A finding normally blocks every edit. It blocks
 // only its own tenant if Tempo can still run with the overrides file, and the rule tolerates
 // existing errors in unchanged tenants (the ratchet).
-void add_refused_edits(policy::Decision edit_decision, const policy::Policy& policy,
-                       CheckResult& result) {
+void record_blocked_edits(policy::Decision edit_decision, const policy::Policy& policy,
+                          CheckResult& result) {
   const policy::Mode enforced = strictest_mode(policy);
   const bool has_overrides = std::ranges::count(edit_decision.files, policy::TextFormat::overrides,
                                                 &policy::FileVerdict::kind) > 0;
   for (policy::Finding& finding : edit_decision.findings) {
     if (!refuses_edit_if_enforced(finding)) continue;
-    const bool blocks_one_tenant =
-        has_overrides && !finding.what.counts_as_stopping() && rule_has_ratchet(policy, finding);
+    const bool blocks_one_tenant = has_overrides && !finding.what.counts_as_stopping() &&
+                                   rule_tolerates_preexisting_errors(policy, finding);
     std::string tenant = blocks_one_tenant ? finding.what.tenant_name : "";
     tempo::redact(tenant);
     tempo::redact_urls(tenant);
@@ -81,11 +81,12 @@ void add_refused_edits(policy::Decision edit_decision, const policy::Policy& pol
   }
 }
 
-void add_refused_names(const std::vector<BlockedEdit>& edits, const CheckResult& result,
-                       RefusedEdits& names) {
+void collect_blocked_objects_and_tenants(const std::vector<BlockedEdit>& edits,
+                                         const CheckResult& result,
+                                         BlockedObjectsAndTenants& names) {
   for (const BlockedEdit& edit : edits) {
     if (edit.tenant.empty())
-      names.objects.insert(name_in_namespace(result));
+      names.objects.insert(format_kind_and_name(result));
     else
       names.tenants.insert(edit.tenant);
   }
@@ -93,17 +94,18 @@ void add_refused_names(const std::vector<BlockedEdit>& edits, const CheckResult&
 
 // Returns true if the finding denies a write because of the object's contents. Denials that depend
 // on who writes are ignored, since a scan does not know who that will be.
-bool refuses_content(const policy::Finding& finding) {
+bool denies_because_of_content(const policy::Finding& finding) {
   return denies(finding) && finding.what.cause != Cause::caller;
 }
 
-bool needs_edit_decision(const CheckResult& result) {
+bool needs_edit_simulation(const CheckResult& result) {
   return !result.allowed() || result.kind == "Service";
 }
 
-bool passes_despite_errors(const CheckResult& result, const policy::Decision& edit_decision) {
+bool is_edit_allowed_despite_errors(const CheckResult& result,
+                                    const policy::Decision& edit_decision) {
   return result.kind == "ConfigMap" && !result.allowed() && !edit_decision.rules.empty() &&
-         !denies_edit(edit_decision, enforce);
+         !has_blocking_finding_in_mode(edit_decision, enforce);
 }
 
 bool has_finding(const CheckResult& result, const FindingInfo& info) {
@@ -113,7 +115,7 @@ bool has_finding(const CheckResult& result, const FindingInfo& info) {
 }
 
 // Returns why adding annotations to the Service could do harm, or "" if it is safe.
-std::string risk_of_annotating(const kube::Object& service, const CheckResult& result) {
+std::string describe_risk_of_annotating(const kube::Object& service, const CheckResult& result) {
   if (policy::is_load_balancer(service))
     return "it is a LoadBalancer, which a new annotation may replace";
   return is_wrongly_scraped(result) ? "its pods would be scraped twice, or the scrape would fail"
@@ -123,7 +125,7 @@ std::string risk_of_annotating(const kube::Object& service, const CheckResult& r
 // Returns true for a finding that a Prometheus scrape fails or is duplicated. Findings that depend
 // on the collector's configuration are excluded, because a guess must not make a namespace look
 // unready for `enforce`.
-bool is_certain_wrong_scrape(const ReportedFinding& reported) {
+bool is_certain_scrape_problem(const ReportedFinding& reported) {
   const Diagnostic& diagnostic = reported.finding.what;
   return diagnostic.code == code::manifest_scrape_fails.code ||
          (diagnostic.code == code::manifest_scraped_twice.code &&
@@ -132,7 +134,7 @@ bool is_certain_wrong_scrape(const ReportedFinding& reported) {
 
 // Replaces the hints that suggest a patch command with `reason`, which explains why the command
 // would do harm or have no effect.
-void withhold_patch_command(const std::string& reason, CheckResult& result) {
+void replace_patch_hints_with_reason(const std::string& reason, CheckResult& result) {
   for (ReportedFinding& reported : result.findings) {
     if (!is_about_missing_annotation(reported.finding) && reported.finding.update.empty()) continue;
     const bool is_required = reported.finding.what.severity == Severity::error;
@@ -146,8 +148,8 @@ void withhold_patch_command(const std::string& reason, CheckResult& result) {
 
 // Adds a caveat to a hint that works only while the webhook enforces the rule. For example, without
 // the webhook a removed port annotation would stay removed, and all ports would be scraped.
-void add_enforcement_caveat(policy::Finding& finding, const CheckResult& result,
-                            policy::Mode webhook_mode) {
+void add_enforcement_caveat_to_hint(policy::Finding& finding, const CheckResult& result,
+                                    policy::Mode webhook_mode) {
   const bool is_enforced = !result.is_unguarded && std::min(finding.mode, webhook_mode) == enforce;
   std::string& hint = finding.what.hint;
   if (finding.step && finding.step->needs_webhook && !is_enforced)
@@ -158,9 +160,10 @@ void add_enforcement_caveat(policy::Finding& finding, const CheckResult& result,
 // Reports that the webhook would refuse to restore a ConfigMap from a backup. The webhook tolerates
 // existing errors in an update, but a restore creates the object anew. The errors that would block
 // the restore are marked with `is_tolerated`.
-void report_not_restorable(const policy::Decision& creation_decision,
-                           const policy::FindingCollector& collector, CheckResult& result) {
-  const auto refusal = std::ranges::find_if(creation_decision.findings, refuses_content);
+void report_if_backup_restore_refused(const policy::Decision& creation_decision,
+                                      const policy::FindingCollector& collector,
+                                      CheckResult& result) {
+  const auto refusal = std::ranges::find_if(creation_decision.findings, denies_because_of_content);
   if (refusal == creation_decision.findings.end()) return;
   for (ReportedFinding& reported : result.findings)
     reported.is_tolerated =
@@ -176,11 +179,11 @@ void report_not_restorable(const policy::Decision& creation_decision,
   collector.add({{"scan", audit, refusal->key, std::move(problem)}}, result);
 }
 
-void adjust_findings_to_edit(const policy::Decision& edit_decision, policy::Mode webhook_mode,
-                             CheckResult& result) {
-  const bool is_allowed = !denies_edit(edit_decision, enforce);
+void adjust_findings_to_webhook_decision(const policy::Decision& edit_decision,
+                                         policy::Mode webhook_mode, CheckResult& result) {
+  const bool is_allowed = !has_blocking_finding_in_mode(edit_decision, enforce);
   for (ReportedFinding& reported : result.findings) {
-    add_enforcement_caveat(reported.finding, result, webhook_mode);
+    add_enforcement_caveat_to_hint(reported.finding, result, webhook_mode);
     if (is_allowed && denies(reported.finding))
       reported.finding.mode = result.is_unguarded ? audit : warn;
   }
@@ -188,13 +191,13 @@ void adjust_findings_to_edit(const policy::Decision& edit_decision, policy::Mode
 
 }  // namespace
 
-bool StoredObjects::passes_selectors(const kube::AdmissionRequest& request) const {
+bool StoredObjects::matches_webhook_selectors(const kube::AdmissionRequest& request) const {
   return !excluded_namespaces_.contains(request.namespace_name) &&
          matches(webhook_.objects, request.object.labels());
 }
 
-void StoredObjects::report_unguarded_files(const kube::AdmissionRequest& update, bool is_sent,
-                                           CheckResult& result) const {
+void StoredObjects::report_files_skipped_by_webhook(const kube::AdmissionRequest& update,
+                                                    bool is_sent, CheckResult& result) const {
   const std::string selector =
       excluded_namespaces_.contains(update.namespace_name) ? "namespaceSelector" : "objectSelector";
   for (const std::string& key : result.keys) {
@@ -202,8 +205,8 @@ void StoredObjects::report_unguarded_files(const kube::AdmissionRequest& update,
         is_sent ? unguarded(policy_, update, key)
                 : policy::NotJudged{key, "the webhook's " + selector + " leaves it out"};
     if (not_judged.reason.empty()) continue;
-    policy::Finding finding =
-        unguarded_file_finding(policy_, update, not_judged, result, options_.tempo.kubectl);
+    policy::Finding finding = make_finding_for_file_without_rule(policy_, update, not_judged,
+                                                                 result, options_.tempo.kubectl);
     if (!is_sent) {
       finding.what.hint = "widen the selector";
       finding.rule_to_add.clear();
@@ -213,9 +216,9 @@ void StoredObjects::report_unguarded_files(const kube::AdmissionRequest& update,
   }
 }
 
-policy::Decision StoredObjects::decide_edit(const policy::Policy& policy,
-                                            const kube::AdmissionRequest& update,
-                                            policy::Terms terms) const {
+policy::Decision StoredObjects::simulate_webhook_decision(const policy::Policy& policy,
+                                                          const kube::AdmissionRequest& update,
+                                                          policy::Terms terms) const {
   terms.is_stored = false;
   return decide(
       policy,
@@ -231,24 +234,26 @@ void StoredObjects::record_effect_of_enforcing(const kube::AdmissionRequest& upd
   summary += result;
   if (summary.errors == 0 && result.kind != "Service") return;
   const policy::Mode strictest = strictest_mode(policy_);
-  policy::Decision decision = decide_edit(without_namespace_modes(policy_), update,
-                                          with_every_tenant_edited(options_.tempo, result));
+  policy::Decision decision =
+      simulate_webhook_decision(without_namespace_modes(policy_), update,
+                                options_for_editing_every_tenant(options_.tempo, result));
   const bool is_patched = std::ranges::any_of(decision.rules, [&](const policy::RuleHit& hit) {
     return hit.would_patch && hit.mode == strictest;
   });
-  add_refused_edits(std::move(decision), policy_, result);
-  NamespaceReadiness& readiness = stored_.namespaces[result.namespace_name];
+  record_blocked_edits(std::move(decision), policy_, result);
+  EnforcementReadiness& readiness = stored_.namespaces[result.namespace_name];
   if (is_patched && result.blocked_edits.empty())
-    readiness.patched.insert(name_in_namespace(result));
-  add_refused_names(result.blocked_edits, result, readiness.blocked);
-  add_refused_names(result.audited_edits, result, readiness.audited);
+    readiness.patched.insert(format_kind_and_name(result));
+  collect_blocked_objects_and_tenants(result.blocked_edits, result, readiness.blocked);
+  collect_blocked_objects_and_tenants(result.audited_edits, result, readiness.audited);
 }
 
-void StoredObjects::plan_annotations(const kube::Object& service,
-                                     const policy::Decision& edit_decision, CheckResult& result) {
-  std::string risk = risk_of_annotating(service, result);
-  if (!risk.empty()) withhold_patch_command(risk, result);
-  result.lacks_tempo_labels = !is_recognized(policy_, service);
+void StoredObjects::plan_service_annotation_patch(const kube::Object& service,
+                                                  const policy::Decision& edit_decision,
+                                                  CheckResult& result) {
+  std::string risk = describe_risk_of_annotating(service, result);
+  if (!risk.empty()) replace_patch_hints_with_reason(risk, result);
+  result.lacks_tempo_labels = !is_recognized_as_tempo_object(policy_, service);
   const bool lacks_annotations =
       std::ranges::any_of(edit_decision.rules, &policy::RuleHit::would_patch);
   if (!webhook_.annotates || webhook_.mode.value_or(enforce) != enforce ||
@@ -272,40 +277,42 @@ void StoredObjects::plan_annotations(const kube::Object& service,
 
 // Simulates an edit of the stored object, and adjusts `result` to the webhook's answer. The modes
 // of findings may change, but their severities do not.
-void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& result) {
+void StoredObjects::predict_verdict_on_next_edit(kube::AdmissionRequest update,
+                                                 CheckResult& result) {
   const kube::AdmissionRequest creation = update;
   update.operation = kube::Operation::update;
   update.old_object = update.object;
-  const bool is_sent = passes_selectors(update);
-  report_unguarded_files(update, is_sent, result);
+  const bool is_sent = matches_webhook_selectors(update);
+  report_files_skipped_by_webhook(update, is_sent, result);
   if (is_sent)
     record_effect_of_enforcing(update, result);
   else if (result.keys.empty())
-    stored_.namespaces[result.namespace_name].unguarded.insert(name_in_namespace(result));
+    stored_.namespaces[result.namespace_name].unguarded.insert(format_kind_and_name(result));
   policy::Decision decision;
-  if (is_sent && needs_edit_decision(result))
-    decision = decide_edit(policy_, update, options_.tempo);
+  if (is_sent && needs_edit_simulation(result))
+    decision = simulate_webhook_decision(policy_, update, options_.tempo);
   if (result.kind == "Service") {
     result.is_unguarded = decision.rules.empty();
     if (is_sent && std::ranges::none_of(decision.rules, &policy::RuleHit::would_patch))
-      withhold_patch_command("its rule is only for new Services", result);
-    plan_annotations(update.object, decision, result);
+      replace_patch_hints_with_reason("its rule is only for new Services", result);
+    plan_service_annotation_patch(update.object, decision, result);
   }
   std::erase_if(result.findings, [&](const ReportedFinding& reported) {
     return !is_sent && reported.finding.what.code == code::manifest_webhook_refuses.code;
   });
-  if (passes_despite_errors(result, decision))
-    report_not_restorable(decide_edit(policy_, creation, options_.tempo),
-                          policy::FindingCollector(policy_.model(), options_.now), result);
-  adjust_findings_to_edit(decision, webhook_.mode.value_or(audit), result);
+  if (is_edit_allowed_despite_errors(result, decision))
+    report_if_backup_restore_refused(simulate_webhook_decision(policy_, creation, options_.tempo),
+                                     policy::FindingCollector(policy_.model(), options_.now),
+                                     result);
+  adjust_findings_to_webhook_decision(decision, webhook_.mode.value_or(audit), result);
 }
 
 // Adds a file that could not be checked to the readiness summary of its namespace. The file gets no
 // finding, but it is left out of the summary if the policy suppresses scan/unguarded.
-void StoredObjects::record_unjudged_file(const NotJudgedObject& file) {
-  NamespaceReadiness& readiness = stored_.namespaces[file.namespace_name];
+void StoredObjects::record_unchecked_file_in_readiness(const NotJudgedObject& file) {
+  EnforcementReadiness& readiness = stored_.namespaces[file.namespace_name];
   if (guarded_secrets_.contains(file.file + '/' + file.key)) {
-    readiness.unread_secrets.insert(name_in_namespace(file));
+    readiness.unread_secrets.insert(format_kind_and_name(file));
     return;
   }
   CheckResult placeholder;
@@ -313,27 +320,27 @@ void StoredObjects::record_unjudged_file(const NotJudgedObject& file) {
   if (policy::FindingCollector(policy_.model(), options_.now)
           .add({{"scan", audit, file.key, diagnostic(code::scan_unguarded, {}, file.reason)}},
                placeholder))
-    readiness.unguarded.insert(name_in_namespace(file));
+    readiness.unguarded.insert(format_kind_and_name(file));
   record_used_suppressions(placeholder);
 }
 
 void StoredObjects::summarize_namespaces() {
   for (const CheckResult& result : stored_.report.results) {
-    NamespaceReadiness& readiness = stored_.namespaces[result.namespace_name];
+    EnforcementReadiness& readiness = stored_.namespaces[result.namespace_name];
     Summary summary;
     readiness.errors += (summary += result).errors;
     readiness.is_cut |= summary.is_cut;
     readiness.cannot_restart |= std::ranges::any_of(result.findings, fails_new_pods);
-    if (std::ranges::any_of(result.findings, is_certain_wrong_scrape))
-      readiness.wrongly_scraped.insert(name_in_namespace(result));
+    if (std::ranges::any_of(result.findings, is_certain_scrape_problem))
+      readiness.wrongly_scraped.insert(format_kind_and_name(result));
     if (has_finding(result, code::scan_unguarded))
-      readiness.unguarded.insert(name_in_namespace(result));
+      readiness.unguarded.insert(format_kind_and_name(result));
   }
   for (const auto& [key, file] : not_judged_)
-    if (!possibly_foreign_files_.contains(key)) record_unjudged_file(file);
+    if (!possibly_foreign_files_.contains(key)) record_unchecked_file_in_readiness(file);
   for (auto& [name, readiness] : stored_.namespaces) {
     readiness.is_exempt =
-        policy::exempts_namespace(policy_, name) || namespace_ceiling(policy_, name) == off;
+        policy::exempts_namespace(policy_, name) || max_mode_in_namespace(policy_, name) == off;
     if (!readiness.is_exempt && !excluded_namespaces_.contains(name))
       readiness.mode = under_ceiling(strictest_mode(in_namespace(policy_, name)),
                                      webhook_.mode.value_or(enforce));

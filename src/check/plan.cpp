@@ -35,7 +35,7 @@ std::string_view strip_byte_order_mark(std::string_view text) {
   return text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
 }
 
-void add_installation_once(const Installation& installation, Group& group) {
+void add_installation_to_group_once(const Installation& installation, Group& group) {
   if (group.installations.empty() || group.installations.back() != &installation)
     group.installations.push_back(&installation);
 }
@@ -51,7 +51,7 @@ std::vector<std::string> files_of_release(const Installation& installation) {
 
 // Adds the groups of Helm values. Releases that share a file go into one group, so that the file is
 // parsed and edited only once.
-void add_values_groups(Plan& plan) {
+void add_helm_values_groups(Plan& plan) {
   std::vector<Group> groups;
   std::map<std::string, std::size_t> group_index_by_file;
   for (const Installation& installation : plan.installations) {
@@ -92,7 +92,7 @@ void add_installations_to_groups(Plan& plan) {
     // An installation without files belongs to the group of the manifest that declares it.
     if (!installation.release && installation.files.empty() &&
         own_group != group_index_by_file.end())
-      add_installation_once(installation, plan.groups[own_group->second]);
+      add_installation_to_group_once(installation, plan.groups[own_group->second]);
     for (const discovery::TempoFile& file : installation.files) {
       const auto kind = !file.object.empty()           ? InputKind::manifests
                         : file.kind == Content::config ? InputKind::config
@@ -100,20 +100,20 @@ void add_installations_to_groups(Plan& plan) {
       const auto [entry, is_new] =
           group_index_by_file.try_emplace({kind, file.file}, plan.groups.size());
       if (is_new) plan.groups.push_back({kind, {file.file}});
-      add_installation_once(installation, plan.groups[entry->second]);
+      add_installation_to_group_once(installation, plan.groups[entry->second]);
     }
   }
 }
 
 // Adds a group for each output of --render, except for Docker Compose. For Compose, only the files
 // that its containers mount are checked.
-void add_rendered_groups(Plan& plan) {
+void add_groups_for_rendered_output(Plan& plan) {
   for (const auto& [name, output] : plan.rendered)
     if (output.render.renderer != Renderer::compose)
       plan.groups.push_back({InputKind::manifests, {name}});
 }
 
-void set_group_attributes(Plan& plan) {
+void count_new_files_and_mark_rendered_groups(Plan& plan) {
   std::set<std::string_view> counted;
   std::set<std::string_view> rendered;
   for (const auto& [name, output] : plan.rendered) {
@@ -171,9 +171,9 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
   };
   // Helm already uses "default" if it is given no namespace.
   const std::string helm_namespace = namespace_name_ == "default" ? "" : namespace_name_;
-  auto survey =
-      run ? survey_with_rendering(facts_, std::move(files), decoded, helm_namespace, run, plan)
-          : discovery::survey(facts_, std::move(files), decoded);
+  auto survey = run ? discover_and_render_installations(facts_, std::move(files), decoded,
+                                                        helm_namespace, run, plan)
+                    : discovery::survey(facts_, std::move(files), decoded);
   plan.installations = std::move(survey.installations);
   for (auto& indexes : discovery::group_files(traits_)) {
     std::erase_if(indexes, [&](auto index) { return plan.covered.contains(manifests_[index]); });
@@ -184,10 +184,10 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
       group.files.push_back(manifests_[index]);
     }
   }
-  add_rendered_groups(plan);
+  add_groups_for_rendered_output(plan);
   add_installations_to_groups(plan);
-  add_values_groups(plan);
-  set_group_attributes(plan);
+  add_helm_values_groups(plan);
+  count_new_files_and_mark_rendered_groups(plan);
   for (const Installation& installation : plan.installations)
     if (!installation.release)
       add_installation_to_report(installation, installation.gaps, namespace_name_, plan.report);

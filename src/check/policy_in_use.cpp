@@ -20,7 +20,8 @@ namespace tempo_admission::check {
 
 // Records the files that the operator generates for a resource. It may generate alternatives for
 // several Tempo versions, so only the first file of each format is recorded.
-void StoredObjects::record_operator_files(const std::string& namespace_name, std::string manifest) {
+void StoredObjects::record_files_generated_by_operator(const std::string& namespace_name,
+                                                       std::string manifest) {
   CheckOptions options = options_;
   options.include_installation_parts = true;
   const CheckRun run =
@@ -29,7 +30,7 @@ void StoredObjects::record_operator_files(const std::string& namespace_name, std
     for (const ResolvedInstallation& part : run.parts)
       if (const policy::Text* text = part.setup.text(format)) {
         planned_files_.push_back(
-            {namespace_name, part.holder_object(format), {format, text->bytes}});
+            {namespace_name, part.object_holding_file(format), {format, text->bytes}});
         break;
       }
 }
@@ -52,7 +53,7 @@ void StoredObjects::summarize_policy_use() {
       planned_files_.push_back({secret->second.namespace_name,
                                 {secret->second.name, secret->second.key},
                                 {.is_secret = true}});
-  stored_.reach = compute_reach(policy_, options_.now, scanned, planned_files_);
+  stored_.reach = count_matches_of_rules_and_limits(policy_, options_.now, scanned, planned_files_);
   for (const CheckResult& result : stored_.report.results) record_used_suppressions(result);
   stored_.suppressions = used_suppressions_.exceptions();
 }

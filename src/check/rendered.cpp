@@ -32,7 +32,7 @@ using discovery::Tool;
 // Rendering is repeated because the output of a chart or an overlay can declare further releases.
 constexpr int max_render_rounds = 3;
 
-void relocate_to_render_source(const Render& render, Installation& installation) {
+void point_installation_at_declaration(const Render& render, Installation& installation) {
   installation.place = render.place;
   installation.render = render.place.text();
   discovery::ExposedServices& exposed = installation.exposed;
@@ -42,11 +42,11 @@ void relocate_to_render_source(const Render& render, Installation& installation)
   for (discovery::ServiceEndpoint& endpoint : exposed.endpoints) endpoint.place = exposed.place;
 }
 
-class RenderedSurvey {
+class RenderingDiscovery {
  public:
-  RenderedSurvey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
-                 const discovery::ReadFile& read, std::string namespace_name,
-                 RenderedFiles& rendered_files)
+  RenderingDiscovery(std::span<const FileFacts> facts, std::vector<std::string_view> files,
+                     const discovery::ReadFile& read, std::string namespace_name,
+                     RenderedFiles& rendered_files)
       : facts_(facts),
         read_(read),
         namespace_name_(std::move(namespace_name)),
@@ -75,21 +75,21 @@ class RenderedSurvey {
       auto outputs = run_renders(renders);
       for (std::size_t i = 0; i < renders.size(); ++i) {
         const auto added = outputs[i].and_then(
-            [&](RenderOutput& output) { return add_output(renders[i], output); });
+            [&](RenderOutput& output) { return add_rendered_output(renders[i], output); });
         if (added) continue;
         for (const std::size_t index : renders[i].installations)
           survey_.installations[index].gaps.push_back(
               {{}, "not rendered: " + added.error().message, GapKind::file});
       }
     }
-    remove_replaced();
+    remove_installations_replaced_by_output();
     return std::move(survey_);
   }
 
  private:
   // Searches one rendered output for installations. Of the user's own files, the search mainly
   // needs those that Docker Compose mounts and those that declare where charts come from.
-  Survey survey_output(FileFacts output) {
+  Survey discover_installations_in_output(FileFacts output) {
     std::vector<FileFacts> facts;
     for (const FileFacts& file_facts : facts_) {
       if (output.is_compose && file_facts.content > discovery::Content::manifests)
@@ -112,7 +112,7 @@ class RenderedSurvey {
     return output_survey;
   }
 
-  Result<void> add_output(Render render, RenderOutput& output) {
+  Result<void> add_rendered_output(Render render, RenderOutput& output) {
     if (render.variables && !substitute_flux_variables(*render.variables, output.text))
       output.lacks_variables = true;
     const auto name = render.address + " (rendered)";
@@ -125,17 +125,17 @@ class RenderedSurvey {
     if (!is_usable) return failure("the output has no workload, ConfigMap or release");
     RenderedText& rendered =
         rendered_files_.rendered[name] = {std::move(render), std::move(output.text)};
-    Survey output_survey = survey_output(std::move(facts));
+    Survey output_survey = discover_installations_in_output(std::move(facts));
     // Output without Tempo is acceptable for the user's own chart, whose values may disable Tempo.
     if (output_survey.installations.empty() &&
         (rendered.render.covered.empty() || discovery::says_tempo(rendered.text)))
       return failure("the output has no container that is known to run Tempo");
-    if (output.lacks_variables) keep_variable_gaps(rendered.render);
-    merge_output_survey(std::move(output_survey), rendered.render);
+    if (output.lacks_variables) carry_over_unresolved_variables(rendered.render);
+    add_discovered_from_output(std::move(output_survey), rendered.render);
     return {};
   }
 
-  void keep_variable_gaps(Render& render) const {
+  void carry_over_unresolved_variables(Render& render) const {
     for (const std::size_t index : render.installations)
       for (const Gap& gap : survey_.installations[index].gaps)
         if (gap.kind == GapKind::variable) render.gaps.push_back(gap);
@@ -144,7 +144,7 @@ class RenderedSurvey {
   // Adds the installations that were found in a rendered output to the survey, together with any
   // releases in it that must be rendered next. All of them get the location of the user's original
   // declaration.
-  void merge_output_survey(Survey output_survey, Render& render) {
+  void add_discovered_from_output(Survey output_survey, Render& render) {
     const Installation declared = survey_.installations[render.installations.front()];
     replaced_.insert(render.installations.begin(), render.installations.end());
     for (const std::size_t index : render.installations)
@@ -167,7 +167,7 @@ class RenderedSurvey {
       survey_.renders.push_back(std::move(next));
     }
     for (Installation& installation : output_survey.installations) {
-      relocate_to_render_source(render, installation);
+      point_installation_at_declaration(render, installation);
       installation.tool = declared.tool;
       // Tenant provisioning spans several releases, but this output shows only one. So keep what
       // was found in the user's files.
@@ -184,7 +184,7 @@ class RenderedSurvey {
   // Removes the installations whose rendered output is checked in their place. A Helm release is
   // kept as well, because findings about its values cannot be derived from the output. If a
   // kustomize build was not rendered, its files are still checked directly.
-  void remove_replaced() {
+  void remove_installations_replaced_by_output() {
     const auto is_covered = [this](auto& installation) {
       return rendered_files_.covered.contains(installation.place.file);
     };
@@ -217,10 +217,12 @@ class RenderedSurvey {
 
 }  // namespace
 
-Survey survey_with_rendering(std::span<const FileFacts> facts, std::vector<std::string_view> files,
-                             const discovery::ReadFile& read, const std::string& namespace_name,
-                             const RunRenders& run, RenderedFiles& rendered_files) {
-  return RenderedSurvey(facts, std::move(files), read, namespace_name, rendered_files).run(run);
+Survey discover_and_render_installations(std::span<const FileFacts> facts,
+                                         std::vector<std::string_view> files,
+                                         const discovery::ReadFile& read,
+                                         const std::string& namespace_name, const RunRenders& run,
+                                         RenderedFiles& rendered_files) {
+  return RenderingDiscovery(facts, std::move(files), read, namespace_name, rendered_files).run(run);
 }
 
 }  // namespace tempo_admission::check

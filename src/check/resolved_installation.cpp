@@ -37,7 +37,7 @@ namespace {
 
 using policy::TextFormat;
 
-bool has_whole_file(const ResolvedInstallation& resolved, TextFormat format) {
+bool has_complete_file(const ResolvedInstallation& resolved, TextFormat format) {
   return std::ranges::any_of(resolved.setup.texts, [format](const policy::Text& text) {
     return text.format == format && text.is_whole;
   });
@@ -45,8 +45,8 @@ bool has_whole_file(const ResolvedInstallation& resolved, TextFormat format) {
 
 // Returns true if `part` describes a Tempo installation. Returns false for a file of declared
 // tenants, and for an unrelated chart.
-bool is_tempo_part(const ResolvedInstallation& part) {
-  if (!part.setup.texts.empty()) return !has_whole_file(part, TextFormat::declared_tenants);
+bool describes_tempo_installation(const ResolvedInstallation& part) {
+  if (!part.setup.texts.empty()) return !has_complete_file(part, TextFormat::declared_tenants);
   const discovery::Installation& installation = part.installation;
   if (installation.chart.name == helm::tenants_chart) return false;
   return !installation.readers.empty() || !part.setup.gaps.empty() ||
@@ -66,16 +66,16 @@ void append_unique(auto& target, const auto& additions) {
 
 // Merges two optional flags with a logical OR. For example, variables are expanded if any component
 // expands them.
-void merge_flag(std::optional<bool>& merged, std::optional<bool> other) {
+void merge_with_logical_or(std::optional<bool>& merged, std::optional<bool> other) {
   if (other) merged = merged.value_or(false) || *other;
 }
 
-void merge_part(ResolvedInstallation part, ResolvedInstallation& whole) {
+void merge_into_installation(ResolvedInstallation part, ResolvedInstallation& whole) {
   policy::Setup& setup = whole.setup;
   append_unique(setup.gaps, part.setup.gaps);
   append_unique(setup.containers, part.setup.containers);
-  merge_flag(setup.expand_env, part.setup.expand_env);
-  merge_flag(setup.likely_expand_env, part.setup.likely_expand_env);
+  merge_with_logical_or(setup.expand_env, part.setup.expand_env);
+  merge_with_logical_or(setup.likely_expand_env, part.setup.likely_expand_env);
   if (!part.setup.bundled_store.empty()) setup.bundled_store = part.setup.bundled_store;
   setup.tenant_ids.merge(part.setup.tenant_ids);
   if (!part.setup.image_tag.empty()) setup.image_tag = part.setup.image_tag;
@@ -89,7 +89,7 @@ std::size_t index_of_file(const ResolvedInstallation& resolved, TextFormat forma
 }
 
 void remove_overrides_files(ResolvedInstallation& resolved) {
-  while (has_whole_file(resolved, TextFormat::overrides)) {
+  while (has_complete_file(resolved, TextFormat::overrides)) {
     const auto index = static_cast<std::ptrdiff_t>(index_of_file(resolved, TextFormat::overrides));
     resolved.setup.texts.erase(resolved.setup.texts.begin() + index);
     resolved.sources.erase(resolved.sources.begin() + index);
@@ -101,9 +101,9 @@ void add_empty_overrides_file(ResolvedInstallation& resolved) {
 }
 
 // Calls overrides_file_path() for the tempo.yaml of the newest possible chart version.
-std::optional<std::string> newest_overrides_file_path(const ResolvedInstallation& resolved,
-                                                      bool expands_env,
-                                                      std::span<const TempoContainer> containers) {
+std::optional<std::string> overrides_path_in_newest_chart(
+    const ResolvedInstallation& resolved, bool expands_env,
+    std::span<const TempoContainer> containers) {
   const auto& texts = resolved.setup.texts;
   const auto config = std::find_if(texts.rbegin(), texts.rend(), [](const policy::Text& text) {
     return text.format == TextFormat::config && text.is_whole;
@@ -112,7 +112,7 @@ std::optional<std::string> newest_overrides_file_path(const ResolvedInstallation
 }
 
 bool has_overrides_file_at(const std::string& path, const ResolvedInstallation& resolved) {
-  if (!has_whole_file(resolved, TextFormat::overrides)) return false;
+  if (!has_complete_file(resolved, TextFormat::overrides)) return false;
   const std::string& key = resolved.sources[index_of_file(resolved, TextFormat::overrides)].key;
   return !key.empty() && ('/' + path).ends_with('/' + key.substr(key.rfind('/') + 1));
 }
@@ -131,8 +131,8 @@ std::vector<TempoContainer> compacting_containers(const policy::Setup& setup) {
 // contain an overrides file that tempo.yaml never refers to.
 void drop_unreferenced_overrides(ResolvedInstallation& resolved, bool expands_env) {
   const auto path =
-      newest_overrides_file_path(resolved, expands_env, compacting_containers(resolved.setup));
-  if (path != newest_overrides_file_path(resolved, expands_env, resolved.setup.containers))
+      overrides_path_in_newest_chart(resolved, expands_env, compacting_containers(resolved.setup));
+  if (path != overrides_path_in_newest_chart(resolved, expands_env, resolved.setup.containers))
     resolved.setup.gaps.push_back(
         {.place = resolved.installation.place,
          .reason = "a flag gives one component another overrides file, which is not known",
@@ -141,19 +141,20 @@ void drop_unreferenced_overrides(ResolvedInstallation& resolved, bool expands_en
   const bool is_chart_path =
       resolved.installation.release && is_one_of(*path, chart_overrides_paths);
   if (!is_chart_path && !has_overrides_file_at(*path, resolved)) remove_overrides_files(resolved);
-  if (!has_whole_file(resolved, TextFormat::overrides) && (is_chart_path || path->empty()))
+  if (!has_complete_file(resolved, TextFormat::overrides) && (is_chart_path || path->empty()))
     add_empty_overrides_file(resolved);
 }
 
-bool may_mount(const ResolvedInstallation& tempo, const ResolvedInstallation& limits) {
+bool may_mount_overrides_from(const ResolvedInstallation& tempo,
+                              const ResolvedInstallation& limits) {
   return std::ranges::count(tempo.installation.mounted_limits, limits.installation.place,
-                            &discovery::MountedLimits::release) > 0;
+                            &discovery::MountedTenantLimits::release) > 0;
 }
 
 // Supplies the missing overrides file of an installation that mounts it from a release of the
 // tempo-tenants chart. `without_config` lists the candidates. Returns the release that was used, or
 // null if none or several match.
-const ResolvedInstallation* attach_mounted_limits(
+const ResolvedInstallation* attach_overrides_from_tenants_chart(
     ResolvedInstallation& resolved,
     const std::vector<const ResolvedInstallation*>& without_config) {
   auto& gaps = resolved.setup.gaps;
@@ -164,7 +165,7 @@ const ResolvedInstallation* attach_mounted_limits(
   std::ranges::copy_if(
       without_config, std::back_inserter(matches), [&](const ResolvedInstallation* other) {
         return gap->source == "ConfigMap/" + other->config_map() + "/overrides.yaml" &&
-               may_mount(resolved, *other);
+               may_mount_overrides_from(resolved, *other);
       });
   if (matches.size() != 1) return nullptr;
   gaps.erase(gap);
@@ -180,13 +181,13 @@ bool has_discovered_overrides(const ResolvedInstallation& resolved) {
 
 // Returns true if the installation is fully known and has no overrides file.
 bool reads_no_overrides_file(const ResolvedInstallation& resolved) {
-  return resolved.setup.gaps.empty() && !has_whole_file(resolved, TextFormat::overrides) &&
+  return resolved.setup.gaps.empty() && !has_complete_file(resolved, TextFormat::overrides) &&
          !has_discovered_overrides(resolved);
 }
 
 // Fills in the containers and the tempo.yaml from discovery if they are still missing. Discovery
 // also reads a tempo.yaml that is in a Secret or in a file that was not resolved.
-void add_discovered_config(ResolvedInstallation& resolved) {
+void fill_missing_config_from_discovery(ResolvedInstallation& resolved) {
   const discovery::Installation& installation = resolved.installation;
   if (resolved.setup.containers.empty())
     for (const discovery::WorkloadContainer& reader : installation.readers)
@@ -204,16 +205,17 @@ std::vector<ResolvedInstallation> attach_overrides_files(
     std::map<std::string, ResolvedInstallation> by_place) {
   std::vector<const ResolvedInstallation*> without_config;
   for (auto& [place, resolved] : by_place) {
-    add_discovered_config(resolved);
-    if (!has_whole_file(resolved, TextFormat::config)) without_config.push_back(&resolved);
+    fill_missing_config_from_discovery(resolved);
+    if (!has_complete_file(resolved, TextFormat::config)) without_config.push_back(&resolved);
   }
   std::set<const ResolvedInstallation*> attached;
   for (auto& [place, resolved] : by_place) {
-    if (!has_whole_file(resolved, TextFormat::config)) continue;
+    if (!has_complete_file(resolved, TextFormat::config)) continue;
     const bool expands = policy::expands_env(policy, resolved.setup, terms).value_or(false);
     if (resolved.installation.readers.empty() && !has_discovered_overrides(resolved))
       drop_unreferenced_overrides(resolved, expands);
-    else if (const ResolvedInstallation* limits = attach_mounted_limits(resolved, without_config))
+    else if (const ResolvedInstallation* limits =
+                 attach_overrides_from_tenants_chart(resolved, without_config))
       attached.insert(limits);
     else if (reads_no_overrides_file(resolved))
       add_empty_overrides_file(resolved);
@@ -265,7 +267,7 @@ void ResolvedInstallation::add(policy::Text text, TextSource source) {
   sources.push_back(std::move(source));
 }
 
-kube::PlannedObject ResolvedInstallation::holder_object(policy::TextFormat format) const {
+kube::PlannedObject ResolvedInstallation::object_holding_file(policy::TextFormat format) const {
   const policy::Text* text = setup.text(format);
   return text != nullptr ? sources[setup.index_of_text(*text)].holder.planned
                          : kube::PlannedObject();
@@ -281,24 +283,26 @@ std::string_view ResolvedInstallation::writer() const {
   return helm::base_name(installation.chart.name);
 }
 
-policy::Setup setup_with_version(const policy::Policy& policy, const policy::Terms& terms,
-                                 const ResolvedInstallation& resolved) {
+policy::Setup setup_with_chosen_tempo_version(const policy::Policy& policy,
+                                              const policy::Terms& terms,
+                                              const ResolvedInstallation& resolved) {
   policy::Setup setup = resolved.setup;
-  const kube::PlannedObject object = resolved.holder_object(TextFormat::config);
+  const kube::PlannedObject object = resolved.object_holding_file(TextFormat::config);
   setup.version =
       policy::choose_config_versions(policy, setup, terms, object, resolved.namespace_name())
           .front();
   return setup;
 }
 
-ResolvedInstallations join_parts(const policy::Policy& policy, const policy::Terms& terms,
-                                 std::vector<ResolvedInstallation> parts) {
+ResolvedInstallations merge_partial_installations(const policy::Policy& policy,
+                                                  const policy::Terms& terms,
+                                                  std::vector<ResolvedInstallation> parts) {
   ResolvedInstallations installations;
   std::map<std::string, ResolvedInstallation> by_place;
   for (ResolvedInstallation& part : parts) {
-    if (has_whole_file(part, TextFormat::declared_tenants))
+    if (has_complete_file(part, TextFormat::declared_tenants))
       installations.declarations.push_back(part);
-    if (!is_tempo_part(part)) continue;
+    if (!describes_tempo_installation(part)) continue;
     const discovery::Installation& installation = part.installation;
     std::string place = installation.place.text() +
                         (installation.readers.empty() ? part.config_map() : installation.name);
@@ -312,7 +316,7 @@ ResolvedInstallations join_parts(const policy::Policy& policy, const policy::Ter
     }
     if (whole == by_place.end())
       whole = by_place.emplace(place, ResolvedInstallation{installation}).first;
-    merge_part(std::move(part), whole->second);
+    merge_into_installation(std::move(part), whole->second);
   }
   // Declared tenants should appear in the table of tenants even if their Tempo is not in the input.
   if (by_place.empty() && !parts.empty())

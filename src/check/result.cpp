@@ -40,7 +40,7 @@ bool is_failing_probe(const Diagnostic& problem) {
          (is_probe_that_must_fail(problem.detail) || is_exec_probe);
 }
 
-bool is_outage_of_new_pods(const Diagnostic& problem) {
+bool predicts_unready_pods(const Diagnostic& problem) {
   return is_failing_probe(problem) ||
          (problem.impact == Impact::outage && is_warning_of_failed_start(problem.detail));
 }

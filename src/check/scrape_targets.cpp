@@ -64,11 +64,11 @@ bool matches_port_name(std::string_view pattern, std::string_view name) {
 
 // Returns true if a monitor endpoint without a port can be assumed to scrape all ports. An endpoint
 // with `relabelings` cannot, because those may filter the ports, as Istio's do.
-bool scrapes_every_port(kube::JsonValue endpoint) {
+bool portless_endpoint_scrapes_all_ports(kube::JsonValue endpoint) {
   return endpoint["relabelings"].size_hint() == 0;
 }
 
-std::string path_or_default(std::string_view path) {
+std::string metrics_path_or_default(std::string_view path) {
   return std::string(path.empty() ? "/metrics" : path);
 }
 
@@ -98,7 +98,7 @@ std::vector<ScrapeTarget> targets_from_annotations(const ScrapeObject& source,
     targets.push_back({is_service ? service_mechanism : Mechanism::pod_annotations, &source,
                        is_service ? &source : nullptr, port,
                        value_of("prometheus.io/scheme") == "https",
-                       path_or_default(value_of("prometheus.io/path"))});
+                       metrics_path_or_default(value_of("prometheus.io/path"))});
   return targets;
 }
 
@@ -109,7 +109,7 @@ ScrapeTarget target_from_endpoint(const ScrapeObject& monitor, kube::JsonValue e
           service,
           port,
           lower_case(endpoint["scheme"].string_or_empty()) == "https",
-          path_or_default(endpoint["path"].string_or_empty())};
+          metrics_path_or_default(endpoint["path"].string_or_empty())};
 }
 
 bool pod_endpoint_selects_port(kube::JsonValue endpoint, kube::JsonValue port) {
@@ -118,7 +118,7 @@ bool pod_endpoint_selects_port(kube::JsonValue endpoint, kube::JsonValue port) {
       return matches_port_name(*name, port["name"].string_or_empty());
     if (const auto number = endpoint[key].integer()) return container_port_number(port) == number;
   }
-  return scrapes_every_port(endpoint);
+  return portless_endpoint_scrapes_all_ports(endpoint);
 }
 
 }  // namespace
@@ -147,7 +147,7 @@ bool is_endpoint_for(kube::JsonValue endpoint, const kube::ServicePort& port, st
   const auto target = endpoint["targetPort"];
   if (const auto name = target.string()) return matches_port_name(*name, pod_port_name);
   if (const auto number = target.integer()) return number == pod_port;
-  return scrapes_every_port(endpoint);
+  return portless_endpoint_scrapes_all_ports(endpoint);
 }
 
 bool selects_pods(const ScrapeObject& service, const ScrapeObject& workload) {
@@ -180,8 +180,8 @@ std::vector<ScrapeTarget> scrape_targets_via_service(
   return targets;
 }
 
-std::vector<ScrapeTarget> direct_scrape_targets(const ScrapeObject& workload,
-                                                std::span<const ScrapeObject* const> monitors) {
+std::vector<ScrapeTarget> scrape_targets_without_service(
+    const ScrapeObject& workload, std::span<const ScrapeObject* const> monitors) {
   const auto ports = container_ports(workload);
   std::set<std::int64_t> numbers;
   for (const kube::JsonValue port : ports) numbers.insert(container_port_number(port));

@@ -75,7 +75,7 @@ using NamespaceOrAll = std::optional<std::string_view>;
     const ScrapeObject& service, const ScrapeObject* workload,
     std::span<const ScrapeObject* const> monitors);
 // Returns the targets that are discovered without a Service, by pod annotations or by a PodMonitor.
-[[nodiscard]] std::vector<ScrapeTarget> direct_scrape_targets(
+[[nodiscard]] std::vector<ScrapeTarget> scrape_targets_without_service(
     const ScrapeObject& workload, std::span<const ScrapeObject* const> monitors);
 
 }  // namespace tempo_admission::check

@@ -22,8 +22,8 @@ namespace tempo_admission::check {
 namespace {
 
 // Builds the scan/not-restarted diagnostic. `workload` has the form "NAMESPACE/KIND/NAME".
-Diagnostic not_restarted_diagnostic(const std::string& config_map, const std::string& workload,
-                                    const ShellCommand& kubectl) {
+Diagnostic restart_needed_diagnostic(const std::string& config_map, const std::string& workload,
+                                     const ShellCommand& kubectl) {
   const auto slash = workload.find('/');
   const ShellCommand restart = kubectl.with(
       {"-n", workload.substr(0, slash), "rollout", "restart", workload.substr(slash + 1)});
@@ -38,15 +38,15 @@ Diagnostic not_restarted_diagnostic(const std::string& config_map, const std::st
 
 // Reports a retention that is set in Tempo 3's format while Tempo 2 is running, which ignores it.
 // That can happen if tempo.yaml was updated for an upgrade, and the new image was then refused.
-void StoredObjects::report_unread_retention(const discovery::Installation& tempo,
-                                            ObjectsByFile& objects) {
+void StoredObjects::report_retention_ignored_by_tempo_2(const discovery::Installation& tempo,
+                                                        ObjectsByFile& objects) {
   policy::Setup setup{.image_tag = tempo.tempo_version};
   if (!tempo.overrides.empty())
     setup.texts.push_back({policy::TextFormat::overrides, tempo.overrides});
   for (const discovery::WorkloadContainer& reader : tempo.readers) {
-    if (auto diagnostic =
-            find_unread_retention(policy_, options_.tempo, setup, tempo.config, reader.process))
-      report_on_object(reader.place, *std::move(diagnostic), objects);
+    if (auto diagnostic = find_retention_ignored_by_tempo_2(policy_, options_.tempo, setup,
+                                                            tempo.config, reader.process))
+      add_finding_to_object(reader.place, *std::move(diagnostic), objects);
   }
 }
 
@@ -61,7 +61,7 @@ bool StoredObjects::cannot_restart(const discovery::Installation& tempo,
     own_objects.insert(display_file_name(reader.place.file));
   const auto results = std::span(stored_.report.results).subspan(first_result);
   const auto blocks_new_pods = [](const ReportedFinding& reported) {
-    return prevents_restart(reported) || is_outage_of_new_pods(reported.finding.what);
+    return prevents_restart(reported) || predicts_unready_pods(reported.finding.what);
   };
   return std::ranges::any_of(results, [&](const CheckResult& result) {
     return own_objects.contains(result.file) &&
@@ -75,8 +75,8 @@ bool StoredObjects::cannot_restart(const discovery::Installation& tempo,
 // field manager wrote. If the overrides file is in the same ConfigMap, the timestamp may belong to
 // that file instead. The workload is then reported only if it has a checksum annotation, which
 // should restart it when either file changes.
-void StoredObjects::report_not_restarted(const discovery::Installation& tempo,
-                                         ObjectsByFile& objects) {
+void StoredObjects::report_workloads_needing_restart(const discovery::Installation& tempo,
+                                                     ObjectsByFile& objects) {
   using discovery::TempoFile;
   const auto config = std::ranges::find(tempo.files, discovery::Content::config, &TempoFile::kind);
   if (config == tempo.files.end()) return;
@@ -92,17 +92,17 @@ void StoredObjects::report_not_restarted(const discovery::Installation& tempo,
         workload.last_rollout && *workload.last_rollout < key_update_times.at(config->key);
     if (is_outdated && !reader.process.is_scaled_to_zero() &&
         (!holds_overrides || workload.has_chart_checksum))
-      report_on_object(reader.place,
-                       not_restarted_diagnostic(config->object, file, options_.tempo.kubectl),
-                       objects);
+      add_finding_to_object(reader.place,
+                            restart_needed_diagnostic(config->object, file, options_.tempo.kubectl),
+                            objects);
   }
 }
 
 // Marks warnings that new pods will fail as uncertain, if ready pods already run with the current
 // tempo.yaml. Something that the scan cannot see must then make them work, such as a volume or a
 // sidecar that another webhook injects.
-void StoredObjects::discount_outages_if_pods_ready(const discovery::Installation& tempo,
-                                                   ObjectsByFile& objects) {
+void StoredObjects::mark_outages_uncertain_if_pods_ready(const discovery::Installation& tempo,
+                                                         ObjectsByFile& objects) {
   const auto config =
       std::ranges::find(tempo.files, discovery::Content::config, &discovery::TempoFile::kind);
   if (config == tempo.files.end()) return;
@@ -119,19 +119,19 @@ void StoredObjects::discount_outages_if_pods_ready(const discovery::Installation
   const auto result = std::ranges::find(results.rbegin(), results.rend(), file, &CheckResult::file);
   if (result == results.rend()) return;
   for (ReportedFinding& reported : result->findings)
-    if (is_outage_of_new_pods(reported.finding.what)) doubt_outage(reported.finding.what);
+    if (predicts_unready_pods(reported.finding.what)) doubt_outage(reported.finding.what);
 }
 
 // Reports an overrides file that is mounted with subPath, and so is never reloaded. A file from the
 // tempo-tenants chart is skipped, because check_provisioning() reports it.
-void StoredObjects::report_sub_path_overrides(const discovery::Installation& tempo,
-                                              ObjectsByFile& objects) {
-  const discovery::TempoFile* overrides = find_sub_path_overrides(tempo);
+void StoredObjects::report_overrides_mounted_with_sub_path(const discovery::Installation& tempo,
+                                                           ObjectsByFile& objects) {
+  const discovery::TempoFile* overrides = find_overrides_file_mounted_with_sub_path(tempo);
   if (overrides == nullptr || objects[display_file_name(overrides->file)].has_team_limits) return;
-  report_on_object(
-      {overrides->file, 1, overrides->namespace_name},
-      sub_path_limits_diagnostic(overrides->object.substr(overrides->object.find('/') + 1)),
-      objects);
+  add_finding_to_object({overrides->file, 1, overrides->namespace_name},
+                        overrides_mounted_with_sub_path_diagnostic(
+                            overrides->object.substr(overrides->object.find('/') + 1)),
+                        objects);
 }
 
 }  // namespace tempo_admission::check

@@ -96,15 +96,15 @@ std::map<std::string, std::chrono::sys_seconds> key_update_times(const kube::Obj
 }
 
 // The inverse of display_file_name(): turns "tracing/service/a" into "tracing/service:a".
-std::string pseudo_name(std::string file) {
+std::string to_pseudo_file_name(std::string file) {
   return file.replace(file.rfind('/'), 1, ":");
 }
 
-Place object_place(const std::string& file) {
-  return {pseudo_name(file), 1, file.substr(0, file.find('/'))};
+Place location_of_stored_object(const std::string& file) {
+  return {to_pseudo_file_name(file), 1, file.substr(0, file.find('/'))};
 }
 
-discovery::ExposedServices with_display_names(discovery::ExposedServices exposed) {
+discovery::ExposedServices with_display_file_names(discovery::ExposedServices exposed) {
   exposed.place.file = display_file_name(exposed.place.file);
   for (discovery::ServiceEndpoint& endpoint : exposed.endpoints) endpoint.place = exposed.place;
   for (discovery::AddressReference& address : exposed.addresses)
@@ -124,7 +124,7 @@ bool may_be_prometheus(std::string_view json) {
 }
 
 // Records a Prometheus or its Service as a possible remote-write target, without checking it.
-void add_write_targets(const NamedText& object, discovery::ExternalReferences& target) {
+void record_remote_write_targets(const NamedText& object, discovery::ExternalReferences& target) {
   const auto facts = look_at(object, {}, discovery::Chosen::by_name);
   if (!facts) return;
   std::ranges::copy_if(facts->references, std::back_inserter(target.mentions),
@@ -140,7 +140,7 @@ bool mounts_config_map(const discovery::Container& container) {
 }
 
 // Describes a file that a container reads but a scan cannot see, such as a file in a Secret.
-NotJudgedObject describe_unseen_file(const Gap& gap) {
+NotJudgedObject describe_file_invisible_to_scan(const Gap& gap) {
   const std::string& namespace_name = gap.place.namespace_name;
   NotJudgedObject unseen{.file = display_file_name(gap.place.file),
                          .kind = "Container",
@@ -161,7 +161,7 @@ NotJudgedObject describe_unseen_file(const Gap& gap) {
 
 // Makes the finding's location refer to a line within the ConfigMap key's value. A line of the
 // manifest would be useless, because a scan's manifests are not files that the user can open.
-void relocate_to_object(ReportedFinding& reported, const std::string& file) {
+void convert_locations_to_object_paths(ReportedFinding& reported, const std::string& file) {
   const policy::Finding& finding = reported.finding;
   if (reported.in_file) reported.excerpt = {};
   reported.in_file = reported.key_in_file = std::nullopt;
@@ -173,13 +173,14 @@ void relocate_to_object(ReportedFinding& reported, const std::string& file) {
     reported.in_file = finding.what.position;
 }
 
-void relocate_to_object(CheckResult& result) {
+void convert_locations_to_object_paths(CheckResult& result) {
   result.file = object_path(result.namespace_name, result.kind, result.name);
   result.patch_edits.clear();
   if (const auto line = result.installation.rfind(':'); line != std::string::npos)
     result.installation.replace(0, line, display_file_name(result.installation.substr(0, line)));
-  for_each_finding(result,
-                   [&](ReportedFinding& reported) { relocate_to_object(reported, result.file); });
+  for_each_finding(result, [&](ReportedFinding& reported) {
+    convert_locations_to_object_paths(reported, result.file);
+  });
 }
 
 }  // namespace
@@ -218,13 +219,13 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
   if (!value) return tl::unexpected(value.error());
   ++stored_.report.objects;
   const IncomingObject item{kind, json, create_request_for(kind, kube::Object(*value))};
-  if (kind.is_network_kind()) {
+  if (kind.is_in_networking_api_group()) {
     if (namespaces_with_tokens_.contains(item.request.namespace_name))
       track(item, item.request.namespace_name);
     return {};
   }
   if (kind.kind != "ConfigMap" && may_be_prometheus(json))
-    add_write_targets({item.file(), item.manifest()}, external_references_);
+    record_remote_write_targets({item.file(), item.manifest()}, external_references_);
   if (kind.kind == "ConfigMap")
     add_config_map(item);
   else if (kind.kind == "Service")
@@ -240,12 +241,12 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
   return {};
 }
 
-policy::Question StoredObjects::build_question(const IncomingObject& item) const {
+policy::Question StoredObjects::build_policy_input(const IncomingObject& item) const {
   return {.request = item.request, .now = options_.now, .terms = options_.tempo};
 }
 
 void StoredObjects::add_workload(const IncomingObject& item) {
-  for (const std::string& name : config_maps_mounted_with_tokens(item.request.object)) {
+  for (const std::string& name : config_maps_of_workload_with_token_secret(item.request.object)) {
     track(item, item.request.namespace_name);
     mounted_objects_.insert(object_path(item.request.namespace_name, "ConfigMap", name));
   }
@@ -262,16 +263,16 @@ void StoredObjects::add_workload(const IncomingObject& item) {
   tracked.last_rollout = kube::last_write_time_of(item.request.object, {"spec", "template"});
   tracked.is_rollout_complete = kube::is_rollout_complete(item.request.object);
   tracked.has_chart_checksum = pod.annotations().contains(policy::chart_checksum_annotation);
-  if (webhook_.checks_workloads && passes_selectors(item.request) &&
+  if (webhook_.checks_workloads && matches_webhook_selectors(item.request) &&
       mounts_config_map(facts->declared.containers.front()))
-    tracked.unguarded = check_unguarded_workload(policy_, build_question(item));
+    tracked.unguarded = check_workload_skipped_for_missing_label(policy_, build_policy_input(item));
   for (const discovery::Container& container : facts->declared.containers)
     for (const discovery::Mount& mount : container.reader.mounts)
       mounted_objects_.insert(std::string(item.request.namespace_name) + '/' +
                               lower_case(mount.object));
 }
 
-void StoredObjects::add_confirmations(const IncomingObject& item) {
+void StoredObjects::check_confirmations_config_map(const IncomingObject& item) {
   CheckResult result;
   result.kind = item.kind.kind;
   result.namespace_name = item.request.namespace_name;
@@ -281,15 +282,17 @@ void StoredObjects::add_confirmations(const IncomingObject& item) {
     result.findings.push_back({{"scan", policy::Mode::audit, {}, std::move(diagnostic)}});
   if (result.findings.empty() || !stored_.references.emplace(item.file(), item.reference()).second)
     return;
-  relocate_to_object(result);
+  convert_locations_to_object_paths(result);
   stored_.report.results.push_back(std::move(result));
 }
 
 void StoredObjects::add_config_map(const IncomingObject& item) {
-  if (item.request.name == policy::confirmations_config_map) return add_confirmations(item);
+  if (item.request.name == policy::confirmations_config_map)
+    return check_confirmations_config_map(item);
   if (!mounted_objects_.contains(item.file()) &&
-      judged_keys(policy_, build_question(item)).empty() && !is_token_gateway(item.request.object))
-    return record_unjudged_config_map(item);
+      judged_keys(policy_, build_policy_input(item)).empty() &&
+      !is_token_gateway(item.request.object))
+    return record_config_map_without_rule(item);
   const kube::Object& object = item.request.object;
   TrackedObject& tracked = track(item, item.request.namespace_name);
   tracked.key_update_times = key_update_times(object);
@@ -302,7 +305,7 @@ void StoredObjects::add_config_map(const IncomingObject& item) {
 // Tempo's pods, because it shows which ports are in use.
 void StoredObjects::add_service(const IncomingObject& item) {
   const kube::AdmissionRequest& request = item.request;
-  auto decision = policy::decide(policy_, build_question(item));
+  auto decision = policy::decide(policy_, build_policy_input(item));
   kube::LabelSelector selector;
   for (const auto& [key, value] : request.object.json()["spec"]["selector"])
     selector.requirements.push_back(
@@ -310,17 +313,17 @@ void StoredObjects::add_service(const IncomingObject& item) {
   const bool reaches_tempo =
       !selector.requirements.empty() &&
       selects_tracked_object(selector, &TrackedObject::pod_labels, request.namespace_name);
-  auto leftovers = check_leftover_annotations(policy_, build_question(item));
+  auto leftovers = check_leftover_annotations(policy_, build_policy_input(item));
   if (decision.rules.empty() && !reaches_tempo && !leftovers &&
-      !is_recognized(policy_, request.object))
+      !is_recognized_as_tempo_object(policy_, request.object))
     return;
   TrackedObject& tracked = track(item, request.namespace_name);
   tracked.leftovers = std::move(leftovers);
-  if (reaches_tempo && passes_selectors(request))
-    tracked.unlabelled = check_unlabelled_service(policy_, build_question(item), item.json);
+  if (reaches_tempo && matches_webhook_selectors(request))
+    tracked.unlabelled = check_unlabelled_service(policy_, build_policy_input(item), item.json);
   tracked.original_json = item.json;
   tracked.service_labels = labels_as_json(request.object);
-  tracked.different_values = filter_different_value_findings(decision.findings);
+  tracked.different_values = select_annotation_mismatch_findings(decision.findings);
   tracked.unannotated = merge_missing_annotation_findings(std::move(decision.findings), request,
                                                           options_.tempo.kubectl);
 }
@@ -347,7 +350,7 @@ void StoredObjects::add_monitor(const IncomingObject& item) {
 void StoredObjects::add_operator_resource(const IncomingObject& item) {
   const kube::AdmissionRequest& request = item.request;
   if (stored_.references.contains(item.file())) return;
-  policy::Decision decision = decide_on_resource_(policy_, build_question(item));
+  policy::Decision decision = decide_on_resource_(policy_, build_policy_input(item));
   CheckResult result;
   result.kind = item.kind.kind;
   result.namespace_name = request.namespace_name;
@@ -367,9 +370,10 @@ void StoredObjects::add_operator_resource(const IncomingObject& item) {
   for (policy::SuppressedFinding& suppressed : decision.suppressed)
     result.suppressed.push_back({{std::move(suppressed.finding)}, suppressed.reason});
   result.suppressed_count = decision.suppressed_count;
-  relocate_to_object(result);
-  judge_next_edit(request, result);
-  if (passes_selectors(request)) record_operator_files(result.namespace_name, item.manifest());
+  convert_locations_to_object_paths(result);
+  predict_verdict_on_next_edit(request, result);
+  if (matches_webhook_selectors(request))
+    record_files_generated_by_operator(result.namespace_name, item.manifest());
   stored_.references[result.file] = item.reference();
   stored_.report.results.push_back(std::move(result));
 }
@@ -377,7 +381,8 @@ void StoredObjects::add_operator_resource(const IncomingObject& item) {
 StoredObjects::TrackedObject& StoredObjects::track(const IncomingObject& item,
                                                    std::string_view namespace_name) {
   return namespaces_[std::string(namespace_name)][item.file()] = {
-             item.manifest(), item.reference(), &item.kind, passes_selectors(item.request)};
+             item.manifest(), item.reference(), &item.kind,
+             matches_webhook_selectors(item.request)};
 }
 
 bool StoredObjects::selects_tracked_object(const kube::LabelSelector& selector,
@@ -394,18 +399,19 @@ bool StoredObjects::selects_tracked_object(const kube::LabelSelector& selector,
 
 // Lists the files that look like Tempo's in a ConfigMap that no rule selects. The ConfigMap may be
 // large and unrelated to Tempo, so it is examined now and not kept in memory.
-void StoredObjects::record_unjudged_config_map(const IncomingObject& item) {
-  const std::vector<policy::NotJudged> files = not_judged(policy_, build_question(item));
+void StoredObjects::record_config_map_without_rule(const IncomingObject& item) {
+  const std::vector<policy::NotJudged> files = not_judged(policy_, build_policy_input(item));
   if (files.empty()) return;
   for (const policy::NotJudged& file : files)
     if (const auto text = item.request.object.data().find(file.key);
         text && !tempo::recognize(*text).is_evident)
       possibly_foreign_files_.insert(item.file() + '/' + file.key);
   ObjectsByFile no_objects;
-  merge_check_run(check_all(policy_, options_, {{item.file(), item.manifest()}}), no_objects);
+  merge_run_into_scan_results(check_all(policy_, options_, {{item.file(), item.manifest()}}),
+                              no_objects);
 }
 
-void StoredObjects::merge_check_run(CheckRun run, ObjectsByFile& objects) {
+void StoredObjects::merge_run_into_scan_results(CheckRun run, ObjectsByFile& objects) {
   std::ranges::move(run.failures, std::back_inserter(stored_.failures));
   std::ranges::move(run.parts, std::back_inserter(stored_.parts));
   for (NotJudgedObject& object : run.report.not_judged) {
@@ -417,9 +423,9 @@ void StoredObjects::merge_check_run(CheckRun run, ObjectsByFile& objects) {
     stored_.report.unselected.push_back(std::move(service));
   }
   for (CheckResult& result : run.report.results) {
-    relocate_to_object(result);
+    convert_locations_to_object_paths(result);
     const TrackedObject& tracked = objects[result.file];
-    copy_different_value_hints(tracked.different_values, result);
+    copy_annotation_mismatch_hints(tracked.different_values, result);
     if (tracked.unannotated) {
       std::erase_if(result.findings, [](const ReportedFinding& reported) {
         return is_about_missing_annotation(reported.finding);
@@ -430,7 +436,7 @@ void StoredObjects::merge_check_run(CheckRun run, ObjectsByFile& objects) {
     if (const auto json =
             reader.read({tracked.original_json.empty() ? tracked.manifest : tracked.original_json});
         json && !options_.tempo.upgraded_from)
-      judge_next_edit(create_request_for(*tracked.kind, kube::Object(*json)), result);
+      predict_verdict_on_next_edit(create_request_for(*tracked.kind, kube::Object(*json)), result);
     auto& results = stored_.report.results;
     if (stored_.references.emplace(result.file, tracked.reference).second) {
       results.push_back(std::move(result));
@@ -446,19 +452,21 @@ void StoredObjects::merge_check_run(CheckRun run, ObjectsByFile& objects) {
 // Reports a file that Tempo's pods need but their ConfigMap does not provide. The error is attached
 // to the workload, because the ConfigMap may not exist.
 void StoredObjects::report_missing_file(const Gap& gap, ObjectsByFile& objects) {
-  const NotJudgedObject unseen = describe_unseen_file(gap);
+  const NotJudgedObject unseen = describe_file_invisible_to_scan(gap);
   const auto source = gap.source.substr(0, gap.source.rfind('/'));  // "ConfigMap/NAME"
   const bool exists = objects.contains(unseen.namespace_name + '/' + lower_case(source));
   const auto cause = source + (exists ? " has no key " + in_quotes(unseen.key) : " does not exist");
-  report_on_object(gap.place,
-                   diagnostic(code::scan_missing_file, {}, cause + ": new pods need " + gap.path,
-                              "create the file, or correct its path"),
-                   objects);
+  add_finding_to_object(
+      gap.place,
+      diagnostic(code::scan_missing_file, {}, cause + ": new pods need " + gap.path,
+                 "create the file, or correct its path"),
+      objects);
 }
 
-void StoredObjects::report_on_object(const Place& place, Diagnostic problem, ObjectsByFile& objects,
-                                     std::vector<std::string> keys_to_remove) {
-  const NotJudgedObject owner = describe_unseen_file({place, {}});
+void StoredObjects::add_finding_to_object(const Place& place, Diagnostic problem,
+                                          ObjectsByFile& objects,
+                                          std::vector<std::string> keys_to_remove) {
+  const NotJudgedObject owner = describe_file_invisible_to_scan({place, {}});
   auto& results = stored_.report.results;
   if (stored_.references.emplace(owner.file, objects[owner.file].reference).second) {
     CheckResult& workload = results.emplace_back();
@@ -475,42 +483,44 @@ void StoredObjects::report_on_object(const Place& place, Diagnostic problem, Obj
 
 // Returns true if the webhook checks the Secret that holds `file`. A scan cannot read Secrets, so
 // this assumes that the Secret has the workload's labels, as it does in Tempo's charts.
-bool StoredObjects::is_guarded_secret(const NotJudgedObject& file,
-                                      const TrackedObject& workload) const {
+bool StoredObjects::is_secret_checked_by_webhook(const NotJudgedObject& file,
+                                                 const TrackedObject& workload) const {
   kube::JsonReader reader;
   const kube::Object labelled(reader.read({workload.manifest}).value_or(kube::JsonValue()));
   kube::AdmissionRequest update = create_request_for({"", "Secret", "secrets"}, labelled);
   update.name = file.name;
   update.operation = kube::Operation::update;
-  return passes_selectors(update) && guards_secret(policy_, update, file.key);
+  return matches_webhook_selectors(update) && guards_secret(policy_, update, file.key);
 }
 
-void StoredObjects::report_gaps(const discovery::Installation& tempo, ObjectsByFile& objects) {
+void StoredObjects::report_missing_and_unreadable_files(const discovery::Installation& tempo,
+                                                        ObjectsByFile& objects) {
   for (const Gap& gap : tempo.gaps) {
-    const NotJudgedObject unseen = describe_unseen_file(gap);
+    const NotJudgedObject unseen = describe_file_invisible_to_scan(gap);
     if (stored_.failures.empty() && !options_.tempo.upgraded_from &&
         is_missing_config_map_file(tempo, gap))
       report_missing_file(gap, objects);
     else
       not_judged_[unseen.file + '/' + unseen.key] = unseen;
     if (unseen.kind == "Secret" &&
-        is_guarded_secret(unseen, objects[display_file_name(gap.place.file)]))
+        is_secret_checked_by_webhook(unseen, objects[display_file_name(gap.place.file)]))
       guarded_secrets_.insert(unseen.file + '/' + unseen.key);
   }
 }
 
-void StoredObjects::report_deferred_findings(ObjectsByFile& objects) {
+void StoredObjects::report_leftover_annotations_and_missing_labels(ObjectsByFile& objects) {
   for (const auto& [file, tracked] : objects) {
     if (tracked.leftovers)
-      report_on_object(object_place(file), tracked.leftovers->what, objects,
-                       tracked.leftovers->keys_to_remove);
-    if (tracked.unguarded) report_on_object(object_place(file), *tracked.unguarded, objects);
+      add_finding_to_object(location_of_stored_object(file), tracked.leftovers->what, objects,
+                            tracked.leftovers->keys_to_remove);
+    if (tracked.unguarded)
+      add_finding_to_object(location_of_stored_object(file), *tracked.unguarded, objects);
     if (tracked.unlabelled) stored_.report.unselected.emplace_back(*tracked.unlabelled).file = file;
   }
 }
 
-void StoredObjects::list_installation(const discovery::Installation& tempo,
-                                      const ObjectsByFile& objects) {
+void StoredObjects::add_to_installation_list(const discovery::Installation& tempo,
+                                             const ObjectsByFile& objects) {
   const std::string file = display_file_name(tempo.place.file);
   const auto tracked = objects.find(file);
   const std::string release = tracked == objects.end() ? "" : tracked->second.reference.release;
@@ -522,59 +532,62 @@ void StoredObjects::list_installation(const discovery::Installation& tempo,
                                           .name = release.empty() ? tempo.name : release});
 }
 
-void StoredObjects::judge_namespace(ObjectsByFile& objects) {
+void StoredObjects::check_namespace_objects(ObjectsByFile& objects) {
   const std::size_t first_result = stored_.report.results.size();
   Manifests manifests;
-  for (const auto& [file, object] : objects) manifests.emplace(pseudo_name(file), object.manifest);
-  const auto survey = survey_manifests(manifests);
+  for (const auto& [file, object] : objects)
+    manifests.emplace(to_pseudo_file_name(file), object.manifest);
+  const auto survey = discover_installations_in_manifests(manifests);
   copy_address_references(survey.external_references, external_references_);
   std::vector<const discovery::Installation*> installations;
   for (const discovery::Installation& tempo : survey.installations) {
     if (tempo.release) continue;
     installations.push_back(&tempo);
-    report_unread_retention(tempo, objects);
-    exposed_services_.push_back(with_display_names(tempo.exposed));
+    report_retention_ignored_by_tempo_2(tempo, objects);
+    exposed_services_.push_back(with_display_file_names(tempo.exposed));
     if (options_.include_installation_parts) stored_.parts.push_back({tempo});
-    list_installation(tempo, objects);
-    report_gaps(tempo, objects);
+    add_to_installation_list(tempo, objects);
+    report_missing_and_unreadable_files(tempo, objects);
   }
   std::vector<NamedText> texts = to_named_texts(std::move(manifests));
   CheckOptions options = options_;
   options.installations = installations;
   if (options.tempo.upgraded_from)
-    return merge_check_run(plan_upgrade(policy_, options, texts), objects);
+    return merge_run_into_scan_results(plan_upgrade(policy_, options, texts), objects);
   options.include_installation_parts = true;
   CheckRun run = check_all(policy_, options, std::move(texts));
   auto parts = options_.include_installation_parts ? run.parts : std::exchange(run.parts, {});
-  merge_check_run(std::move(run), objects);
-  report_deferred_findings(objects);
+  merge_run_into_scan_results(std::move(run), objects);
+  report_leftover_annotations_and_missing_labels(objects);
   for (const discovery::Installation* tempo : installations) {
-    report_sub_path_overrides(*tempo, objects);
-    discount_outages_if_pods_ready(*tempo, objects);
-    if (!cannot_restart(*tempo, first_result)) report_not_restarted(*tempo, objects);
+    report_overrides_mounted_with_sub_path(*tempo, objects);
+    mark_outages_uncertain_if_pods_ready(*tempo, objects);
+    if (!cannot_restart(*tempo, first_result)) report_workloads_needing_restart(*tempo, objects);
     if (tempo->provisioning.is_used()) parts.push_back({*tempo});
   }
-  ResolvedInstallations resolved = join_parts(policy_, options_.tempo, std::move(parts));
-  if (stored_.failures.empty()) judge_provisioning(resolved, objects);
+  ResolvedInstallations resolved =
+      merge_partial_installations(policy_, options_.tempo, std::move(parts));
+  if (stored_.failures.empty()) check_tenant_provisioning(resolved, objects);
   std::ranges::move(resolved.tempos, std::back_inserter(stored_.tempos));
 }
 
-void StoredObjects::judge_provisioning(const ResolvedInstallations& installations,
-                                       ObjectsByFile& objects) {
+void StoredObjects::check_tenant_provisioning(const ResolvedInstallations& installations,
+                                              ObjectsByFile& objects) {
   const bool knows_policies = !stored_.unlisted_kinds.contains("NetworkPolicy");
   for (InstallationFinding& finding : check_provisioning(policy_, options_, installations))
     if (knows_policies || finding.what.code != code::manifest_no_network_policy.code)
-      report_on_object(finding.place, std::move(finding.what), objects);
+      add_finding_to_object(finding.place, std::move(finding.what), objects);
   const bool has_tempo = std::ranges::any_of(
       objects, [](const auto& entry) { return !entry.second.pod_labels.empty(); });
   for (const auto& [file, tracked] : objects)
     if (tracked.has_team_limits && !has_tempo)
-      report_on_object(object_place(file),
-                       unread_limits_diagnostic(file.substr(file.rfind('/') + 1)), objects);
+      add_finding_to_object(
+          location_of_stored_object(file),
+          unused_overrides_config_map_diagnostic(file.substr(file.rfind('/') + 1)), objects);
 }
 
 // Must run after all namespaces are checked, because memberlist rings can merge across namespaces.
-void StoredObjects::judge_neighbours() {
+void StoredObjects::check_network_links() {
   std::map<std::string, CheckResult*> results;  // by file
   for (CheckResult& result : stored_.report.results) results.emplace(result.file, &result);
   const policy::FindingCollector collector(policy_.model(), options_.now);
@@ -590,13 +603,13 @@ void StoredObjects::judge_neighbours() {
   }
 }
 
-StoredReport StoredObjects::judge(std::vector<std::string> failures) && {
+ScanResults StoredObjects::judge(std::vector<std::string> failures) && {
   stored_.failures.insert(stored_.failures.begin(), failures.begin(), failures.end());
-  for (auto& [name, objects] : namespaces_) judge_namespace(objects);
+  for (auto& [name, objects] : namespaces_) check_namespace_objects(objects);
   for (InstallationFinding& finding : find_storage_conflicts(policy_, options_, stored_.tempos))
-    report_on_object(finding.place, std::move(finding.what),
-                     namespaces_[finding.place.namespace_name]);
-  judge_neighbours();
+    add_finding_to_object(finding.place, std::move(finding.what),
+                          namespaces_[finding.place.namespace_name]);
+  check_network_links();
   for (const auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(object);
   summarize_namespaces();
   summarize_policy_use();

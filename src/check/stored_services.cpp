@@ -51,7 +51,7 @@ std::optional<policy::Finding> merge_missing_annotation_findings(
   return merged;
 }
 
-std::vector<policy::Finding> filter_different_value_findings(
+std::vector<policy::Finding> select_annotation_mismatch_findings(
     const std::vector<policy::Finding>& findings) {
   std::vector<policy::Finding> different;
   for (const policy::Finding& finding : findings)
@@ -59,8 +59,8 @@ std::vector<policy::Finding> filter_different_value_findings(
   return different;
 }
 
-void copy_different_value_hints(const std::vector<policy::Finding>& different_values,
-                                CheckResult& result) {
+void copy_annotation_mismatch_hints(const std::vector<policy::Finding>& different_values,
+                                    CheckResult& result) {
   for (const policy::Finding& original : different_values)
     for (ReportedFinding& reported : result.findings) {
       policy::Finding& finding = reported.finding;
@@ -78,7 +78,7 @@ void copy_different_value_hints(const std::vector<policy::Finding>& different_va
 std::optional<policy::Finding> check_leftover_annotations(const policy::Policy& policy,
                                                           const policy::Question& service) {
   const kube::AdmissionRequest& request = service.request;
-  std::vector<std::string> keys = leftover_annotations(policy, service);
+  std::vector<std::string> keys = find_obsolete_webhook_annotations(policy, service);
   if (keys.empty()) return std::nullopt;
   const std::string message =
       "a webhook added annotations that no rule sets any more: " + joined(keys, ", ");

@@ -22,13 +22,13 @@ namespace tempo_admission::check {
     const ShellCommand& kubectl);
 
 // Returns the service/different-value findings among `findings`.
-[[nodiscard]] std::vector<policy::Finding> filter_different_value_findings(
+[[nodiscard]] std::vector<policy::Finding> select_annotation_mismatch_findings(
     const std::vector<policy::Finding>& findings);
 // Copies the hints of `different_values` to the matching findings in `result`. The copied hints are
 // more precise, because they were computed with the Service's managedFields, which show whether the
 // webhook itself wrote a value.
-void copy_different_value_hints(const std::vector<policy::Finding>& different_values,
-                                CheckResult& result);
+void copy_annotation_mismatch_hints(const std::vector<policy::Finding>& different_values,
+                                    CheckResult& result);
 
 // Returns scan/leftover-annotation if the Service has annotations that the webhook added and that
 // no rule sets any more. The Service must include its managedFields.

@@ -72,8 +72,8 @@ std::optional<policy::TextFormat> format_of_key(const std::string& key, const Ch
   return std::nullopt;
 }
 
-bool would_benefit_from_label(const policy::Policy& policy, const policy::Question& service,
-                              std::string_view json) {
+bool would_tempo_label_help_annotate(const policy::Policy& policy, const policy::Question& service,
+                                     std::string_view json) {
   auto object = nlohmann::json::parse(json, nullptr, false);
   if (!object.is_object() || !service.request.object.has_metadata() ||
       service.request.object.labels().state() == kube::StringMap::State::malformed)
@@ -94,10 +94,11 @@ bool would_benefit_from_label(const policy::Policy& policy, const policy::Questi
 
 }  // namespace
 
-policy::Finding unguarded_file_finding(const policy::Policy& policy,
-                                       const kube::AdmissionRequest& config_map,
-                                       const policy::NotJudged& not_judged,
-                                       const CheckResult& result, const ShellCommand& kubectl) {
+policy::Finding make_finding_for_file_without_rule(const policy::Policy& policy,
+                                                   const kube::AdmissionRequest& config_map,
+                                                   const policy::NotJudged& not_judged,
+                                                   const CheckResult& result,
+                                                   const ShellCommand& kubectl) {
   policy::Finding finding{
       "scan", policy::Mode::audit, not_judged.key,
       diagnostic(code::scan_unguarded, {}, not_judged.key + " is unguarded: " + not_judged.reason,
@@ -119,8 +120,8 @@ policy::Finding unguarded_file_finding(const policy::Policy& policy,
 
 // Reports nothing if `workloadMode` is below the policy's strictest mode. The label would not help
 // then, because enforcing the policy would still leave workloads in the lower mode.
-std::optional<Diagnostic> check_unguarded_workload(const policy::Policy& policy,
-                                                   const policy::Question& workload) {
+std::optional<Diagnostic> check_workload_skipped_for_missing_label(
+    const policy::Policy& policy, const policy::Question& workload) {
   const kube::AdmissionRequest& request = workload.request;
   const policy::Mode mode = workload_mode(policy, request.namespace_name);
   if (mode == policy::Mode::off ||
@@ -139,8 +140,9 @@ std::optional<UnselectedService> check_unlabelled_service(const policy::Policy& 
                                                           const policy::Question& service,
                                                           std::string_view json) {
   const kube::AdmissionRequest& request = service.request;
-  if (is_recognized(policy, request.object) || is_managed_by_operator(request.object) ||
-      !would_benefit_from_label(policy, service, json))
+  if (is_recognized_as_tempo_object(policy, request.object) ||
+      is_managed_by_operator(request.object) ||
+      !would_tempo_label_help_annotate(policy, service, json))
     return std::nullopt;
   const char* caution =
       policy::is_load_balancer(request.object)

@@ -19,16 +19,14 @@ namespace tempo_admission::check {
 
 // Returns the scan/unguarded finding for a ConfigMap key that no rule selects. Its hint suggests a
 // label or a rule to add.
-[[nodiscard]] policy::Finding unguarded_file_finding(const policy::Policy& policy,
-                                                     const kube::AdmissionRequest& config_map,
-                                                     const policy::NotJudged& not_judged,
-                                                     const CheckResult& result,
-                                                     const ShellCommand& kubectl);
+[[nodiscard]] policy::Finding make_finding_for_file_without_rule(
+    const policy::Policy& policy, const kube::AdmissionRequest& config_map,
+    const policy::NotJudged& not_judged, const CheckResult& result, const ShellCommand& kubectl);
 
 // Returns a scan/unguarded diagnostic if the webhook skips the workload only because it lacks
 // Tempo's label.
-[[nodiscard]] std::optional<Diagnostic> check_unguarded_workload(const policy::Policy& policy,
-                                                                 const policy::Question& workload);
+[[nodiscard]] std::optional<Diagnostic> check_workload_skipped_for_missing_label(
+    const policy::Policy& policy, const policy::Question& workload);
 
 // Returns advice to add Tempo's label to the Service, if that would help. It helps if a rule would
 // then annotate the Service, or if there would be a hint on how to make a rule do so. `json` is the

@@ -49,7 +49,7 @@ Result<std::string> next_page_token(std::string_view envelope) {
 // The API server answers 410 Gone if a `continue` token has expired. Returns the replacement token
 // from that response's body, which resumes the listing in the server's newest state. Returns "" if
 // there is no replacement, and the listing then starts over.
-std::string continue_token_after_expiry(std::string_view status) {
+std::string parse_replacement_continue_token(std::string_view status) {
   kube::JsonReader reader;
   const kube::JsonValue metadata = reader.read({status}).value_or(kube::JsonValue())["metadata"];
   return std::string(metadata["continue"].string_or_empty());
@@ -109,7 +109,7 @@ Result<Response, Failure> ApiServer::list(std::string_view path, const Visitor& 
     auto response = send(std::move(request), deadline);
     if (!response) return response;
     if (response->status == status_gone && ++expired_tokens <= max_expired_tokens) {
-      token = continue_token_after_expiry(response->body);
+      token = parse_replacement_continue_token(response->body);
       continue;
     }
     if (response->status != 200) return response;

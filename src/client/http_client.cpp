@@ -170,7 +170,7 @@ class HttpClient::Connection {
   }
 
   // Like run_until_deadline(), but also passes `start` the stream to use: TLS or the plain socket.
-  ErrorCode run_on_stream(const auto& start) {
+  ErrorCode run_on_tls_or_plain_stream(const auto& start) {
     if (url_.uses_tls) return run_until_deadline([&](auto handler) { start(*stream_, handler); });
     return run_until_deadline([&](auto handler) { start(stream_->next_layer(), handler); });
   }
@@ -204,7 +204,7 @@ class HttpClient::Connection {
     return url_.uses_tls ? handshake() : Result<void, Failure>();
   }
 
-  bool set_expected_host(SSL* ssl) {
+  bool set_host_for_certificate_check(SSL* ssl) {
     if (is_ipv4(url_.host) || is_ipv6(url_.host))
       return X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), url_.host.c_str()) == 1;
     SSL_set_hostflags(ssl,
@@ -215,7 +215,8 @@ class HttpClient::Connection {
 
   Result<void, Failure> handshake() {
     SSL* const ssl = stream_->native_handle();
-    if (!set_expected_host(ssl)) return fail(Cause::permanent, "no certificate can name this host");
+    if (!set_host_for_certificate_check(ssl))
+      return fail(Cause::permanent, "no certificate can name this host");
     const ErrorCode error = run_until_deadline(
         [&](auto handler) { stream_->async_handshake(net::ssl::stream_base::client, handler); });
     if (!error) return {};
@@ -230,7 +231,7 @@ class HttpClient::Connection {
   Result<Response, Failure> write_and_read(const Request& request) {
     has_received_data_ = false;
     const auto message = build_http_message(request, url_);
-    if (const ErrorCode error = run_on_stream(
+    if (const ErrorCode error = run_on_tls_or_plain_stream(
             [&](auto& stream, auto handler) { http::async_write(stream, message, handler); }))
       return fail(Cause::interrupted, "cannot send the request: " + error.message());
     auto response = read_response(request);
@@ -275,7 +276,7 @@ class HttpClient::Connection {
   }
 
   ErrorCode read_some() {
-    return run_on_stream([this](auto& stream, auto handler) {
+    return run_on_tls_or_plain_stream([this](auto& stream, auto handler) {
       stream.async_read_some(input_.prepare(read_chunk_bytes),
                              [this, handler](ErrorCode error, std::size_t bytes) {
                                input_.commit(bytes);
@@ -340,7 +341,7 @@ std::string percent_encoded(std::string_view text) {
   std::string encoded;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
-    if (is_unreserved(c))
+    if (is_url_unreserved_char(c))
       encoded += c;
     else
       encoded += {'%', digits[byte >> 4U], digits[byte & 15U]};

@@ -5,7 +5,7 @@
 
 namespace tempo_admission::client {
 
-void ListSplitter::update_nesting(char c) {
+void ListSplitter::track_json_nesting(char c) {
   if (is_in_string_) {
     is_in_string_ = is_escaped_ || c != '"';
     is_escaped_ = !is_escaped_ && c == '\\';
@@ -21,7 +21,7 @@ void ListSplitter::update_nesting(char c) {
 Result<void> ListSplitter::add(std::string_view bytes) {
   for (const char c : bytes) {
     const bool was_in_item = depth_ > 2 && is_in_array_;
-    update_nesting(c);
+    track_json_nesting(c);
     if (was_in_item || (depth_ > 2 && is_in_array_))
       item_ += c;
     else if (c != ',' || !is_between_items())

@@ -29,7 +29,7 @@ class ListSplitter {
   [[nodiscard]] const std::string& envelope() const { return envelope_; }
 
  private:
-  void update_nesting(char c);
+  void track_json_nesting(char c);
   [[nodiscard]] bool is_between_items() const { return depth_ == 2 && is_in_array_; }
 
   const Visitor& visit_;

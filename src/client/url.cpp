@@ -28,7 +28,7 @@ Result<Url> parse_host_and_port(Url url) {
   }
   const bool has_brackets = host.starts_with('[') && host.ends_with(']');
   url.host = has_brackets ? host.substr(1, host.size() - 2) : host;
-  const bool is_host_name = !host.empty() && std::ranges::all_of(host, is_unreserved);
+  const bool is_host_name = !host.empty() && std::ranges::all_of(host, is_url_unreserved_char);
   if (has_brackets ? !is_ipv6(url.host) : !is_host_name)
     return failure("the URL has no valid host");
   if (!is_port(url.port)) return failure("the URL's port must be a number from 1 to 65535");
@@ -37,7 +37,7 @@ Result<Url> parse_host_and_port(Url url) {
 
 }  // namespace
 
-bool is_unreserved(char c) {
+bool is_url_unreserved_char(char c) {
   return is_letter_or_digit(c) || c == '-' || c == '.' || c == '_' || c == '~';
 }
 

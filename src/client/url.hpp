@@ -20,7 +20,7 @@ struct Url {
 [[nodiscard]] Result<Url> parse_url(std::string_view text);
 
 // True for the characters that need no escape anywhere in a URL (RFC 3986).
-[[nodiscard]] bool is_unreserved(char c);
+[[nodiscard]] bool is_url_unreserved_char(char c);
 
 // True if the string has only printable ASCII characters and no space.
 [[nodiscard]] bool is_visible_ascii(std::string_view text);

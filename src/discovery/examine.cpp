@@ -42,12 +42,12 @@ bool has_match(std::string_view text, const RE2& expression) {
   return RE2::PartialMatch(re2::StringPiece(text.data(), text.size()), expression);
 }
 
-bool has_top_key(std::string_view text, const std::string& key) {
+bool has_top_level_key(std::string_view text, const std::string& key) {
   return text.starts_with(key + ':') || has_any_word(text, {'\n' + key + ':', '\r' + key + ':'});
 }
 
 bool has_kind_key(std::string_view text) {
-  return has_top_key(text, "kind") || has_any_word(text, {"\"kind\""});
+  return has_top_level_key(text, "kind") || has_any_word(text, {"\"kind\""});
 }
 
 // Returns whether the name of the file or its directory is typical of Helm values for Tempo.
@@ -65,11 +65,11 @@ bool is_named_like_values(std::string_view path) {
 constexpr auto single_binary_value_paths =
     std::to_array<std::string_view>({"tempo.retention", "tempo.storage", "tempo.server"});
 
-bool is_intended_as_values(const FileText& file) {
+bool is_intended_as_helm_values(const FileToExamine& file) {
   return file.chosen == Chosen::by_name || has_any_word(file.path, {"values", "helm"});
 }
 
-bool looks_like_tempo_values(const Value& mapping, const FileText& file) {
+bool looks_like_tempo_values(const Value& mapping, const FileToExamine& file) {
   if (mapping.members.empty() || has_any_path(mapping, {"datasources", "services", "apiVersion"}))
     return false;
   if (has_tempo_values(mapping) || is_named_like_values(file.path)) return true;
@@ -79,12 +79,13 @@ bool looks_like_tempo_values(const Value& mapping, const FileText& file) {
   if (has_chart_comment && !declares_releases) return true;
   if (file.chosen == Chosen::by_name && helm::has_form_of_declaration(mapping)) return true;
   const auto has_path = [&](std::string_view path) { return has_any_path(mapping, {path}); };
-  return is_intended_as_values(file) && std::ranges::any_of(single_binary_value_paths, has_path);
+  return is_intended_as_helm_values(file) &&
+         std::ranges::any_of(single_binary_value_paths, has_path);
 }
 
 // Returns whether the file is a tempo.yaml, an overrides file or neither. Helm values that set only
 // `overrides` or `storage` look like those files, so the file's name decides in that case.
-Content classify_tempo_file(const FileText& file) {
+Content classify_tempo_file(const FileToExamine& file) {
   using Kind = tempo::Recognition::Kind;
   const Kind kind_by_name =
       has_any_word(name_of(file.path), {"overrides"}) ? Kind::overrides : Kind::config;
@@ -121,12 +122,13 @@ bool appears_to_configure_tempo(std::string_view text, std::string_view path) {
     return true;
   const bool declares_release = has_match(text, release_pattern);
   if (!says_tempo(name_of(path))) return declares_release && has_match(text, chart_name_pattern);
-  return declares_release || has_top_key(text, "tempo") || has_top_key(text, "overrides");
+  return declares_release || has_top_level_key(text, "tempo") ||
+         has_top_level_key(text, "overrides");
 }
 
 // Returns whether the file could contain Tempo's settings. Rules out READMEs, dashboards, data
 // sources, Helm template helpers, and objects of other kinds, such as an Ingress.
-bool may_hold_settings(const FileText& file) {
+bool may_hold_tempo_settings(const FileToExamine& file) {
   static const RE2 kind_pattern = compile_pattern(R"((^|\n)kind: *["']?[A-Z])");
   static const RE2 settings_kind_pattern = compile_pattern(
       R"(kind: *["']?(ConfigMap|Secret|Deployment|StatefulSet|DaemonSet|Pod\b|Helm|Application|Tempo|Kustom|List|\{))");
@@ -141,7 +143,7 @@ bool may_hold_settings(const FileText& file) {
 }
 
 bool has_top_level_values_keys(std::string_view text) {
-  const auto has_key = [&](const char* key) { return has_top_key(text, key); };
+  const auto has_key = [&](const char* key) { return has_top_level_key(text, key); };
   return std::ranges::any_of(std::array{"tempo", "tenantsByName", "per_tenant_overrides"},
                              has_key) ||
          (has_key("access_policies") && has_any_word(text, {"traces:"}));
@@ -149,7 +151,7 @@ bool has_top_level_values_keys(std::string_view text) {
 
 // Classifies a file that is not valid YAML by searching its text. The syntax error is reported
 // later, when the file is checked.
-Content classify_by_text(const FileText& file) {
+Content classify_by_text(const FileToExamine& file) {
   const std::string_view text = file.text;
   if (const Content content = classify_tempo_file(file); content != Content::other) return content;
   const bool has_kind = has_kind_key(text);
@@ -157,7 +159,8 @@ Content classify_by_text(const FileText& file) {
   const bool is_named = file.chosen == Chosen::by_name;
   if (!is_tempo) return is_named ? Content::manifests : Content::other;
   if (is_named && has_kind) return Content::manifests;
-  if (has_template(text)) return may_hold_settings(file) ? Content::unrendered : Content::other;
+  if (has_template(text))
+    return may_hold_tempo_settings(file) ? Content::unrendered : Content::other;
   if (has_kind) return Content::manifests;
   if (is_named_like_values(file.path) || has_top_level_values_keys(text)) return Content::values;
   return is_named ? Content::manifests : Content::unreadable;
@@ -165,7 +168,7 @@ Content classify_by_text(const FileText& file) {
 
 // Returns whether parsing failed because the YAML is too large or complex for the parser. An error
 // without a code also counts: it comes from a limit in the conversion of the parsed tree to values.
-bool is_limit_error(const Diagnostic& parse_error) {
+bool is_parser_limit_error(const Diagnostic& parse_error) {
   return parse_error.code.empty() ||
          is_one_of(parse_error.code, {code::yaml_too_large.code, code::yaml_too_many_nodes.code,
                                       code::yaml_too_deep.code, code::yaml_too_costly.code,
@@ -183,13 +186,14 @@ bool contains_keys_in_order(std::string_view path, std::string_view text) {
 
 // Recognizes Tempo's Helm values by searching the text, for a file that exceeds the parser's
 // limits.
-bool contains_tempo_values_keys(const FileText& file) {
+bool contains_tempo_values_keys(const FileToExamine& file) {
   const auto has_keys = [&](std::string_view path) {
     return contains_keys_in_order(path, file.text);
   };
   return std::ranges::any_of(tempo_only_value_paths, has_keys) ||
          has_any_word(file.text, {"# tempo-admission/chart:"}) ||
-         (is_intended_as_values(file) && std::ranges::any_of(single_binary_value_paths, has_keys));
+         (is_intended_as_helm_values(file) &&
+          std::ranges::any_of(single_binary_value_paths, has_keys));
 }
 
 // Returns whether the text installs Tempo's chart or runs its image, in any tool's syntax. Returns
@@ -204,15 +208,16 @@ bool clearly_deploys_tempo(std::string_view text) {
   static const RE2 runs = compile_pattern(start + "image" + colon + R"(\S*grafana/)" + name);
   static const RE2 lists = compile_pattern(start + "name" + colon + name);
   if (has_template(text) || has_any_word(text, {"<%", "%{", "{%"})) return false;
-  const bool has_list = has_top_key(text, "helmCharts") || has_top_key(text, "dependencies");
+  const bool has_list =
+      has_top_level_key(text, "helmCharts") || has_top_level_key(text, "dependencies");
   return has_match(text, installs) || has_match(text, runs) || (has_list && has_match(text, lists));
 }
 
-Content classify_unparsable_file(const FileText& file, const Diagnostic& parse_error) {
+Content classify_unparsable_file(const FileToExamine& file, const Diagnostic& parse_error) {
   const Content content = classify_by_text(file);
   const bool is_undecided = content == Content::other || content == Content::unreadable;
   if (!is_undecided) return content;
-  if (!is_limit_error(parse_error))
+  if (!is_parser_limit_error(parse_error))
     return clearly_deploys_tempo(file.text) ? Content::manifests : content;
   if (!contains_tempo_values_keys(file)) return content;
   return has_kind_key(file.text) ? Content::manifests : Content::values;
@@ -276,7 +281,8 @@ bool may_be_values(const Value& document, Content tempo_file_kind, std::string_v
 
 // Records facts about a document that is not a Kubernetes object. In a file that also has
 // manifests, such a document does not change the file's kind.
-void add_non_object_document(const Value& document, const FileText& file, FileFacts& facts) {
+void classify_non_kubernetes_document(const Value& document, const FileToExamine& file,
+                                      FileFacts& facts) {
   for (const Member& member : document.members)
     if (member.value.kind == NodeKind::mapping) facts.keys.push_back(member.key);
   facts.is_compose =
@@ -291,8 +297,9 @@ void add_non_object_document(const Value& document, const FileText& file, FileFa
     facts.content = Content::values;
 }
 
-void add_documents(const std::vector<Value>& documents, const FileText& file, FileFacts& facts) {
-  if (!is_object(documents.back())) add_non_object_document(documents.back(), file, facts);
+void classify_parsed_file(const std::vector<Value>& documents, const FileToExamine& file,
+                          FileFacts& facts) {
+  if (!is_object(documents.back())) classify_non_kubernetes_document(documents.back(), file, facts);
   Declarations& declared = facts.declared;
   facts.has_services = declared.containers.empty() && !declared.services.empty();
   if (facts.has_services) declared.services = std::vector<Service>();
@@ -304,7 +311,7 @@ void add_documents(const std::vector<Value>& documents, const FileText& file, Fi
 }
 
 // A Jinja file always counts as having placeholders, because Jinja's delimiters are configurable.
-bool has_placeholders(std::string_view file, std::string_view text) {
+bool has_template_placeholders(std::string_view file, std::string_view text) {
   return has_any_word(name_of(file), {".j2", ".jinja"}) || has_any_word(text, {"${"}) ||
          has_template(text);
 }
@@ -312,9 +319,9 @@ bool has_placeholders(std::string_view file, std::string_view text) {
 // Returns whether the file is a template. Helm values and manifests may contain a literal "{{".
 // That marker therefore counts only in tempo.yaml, in an overrides file, under "templates/", or in
 // a file with a template's extension.
-bool is_unrendered_template(const FileText& file, const FileFacts& facts) {
+bool is_unrendered_template(const FileToExamine& file, const FileFacts& facts) {
   if (file.chosen == Chosen::by_name && facts.content == Content::manifests) return false;
-  if (has_template_ending(file.path)) return has_placeholders(file.path, file.text);
+  if (has_template_ending(file.path)) return has_template_placeholders(file.path, file.text);
   const bool is_tempo_file =
       facts.content == Content::config || facts.content == Content::overrides;
   return (is_tempo_file || has_any_word(file.path, {"templates/"})) && has_template(file.text);
@@ -364,7 +371,7 @@ bool may_concern_tempo(std::string_view path, std::string_view text,
          std::ranges::any_of(words, [&](const auto& word) { return has_any_word(text, {word}); });
 }
 
-FileFacts extract_references(const std::string& file, Documents& documents) {
+FileFacts extract_declarations_and_references(const std::string& file, Documents& documents) {
   FileFacts facts{.file = file};
   add_corrections(documents.text(file).value_or(""), facts);
   for (const Object& object : read_objects(file, documents)) {
@@ -377,11 +384,11 @@ FileFacts extract_references(const std::string& file, Documents& documents) {
 
 bool is_template_file(const std::string& file, Documents& documents) {
   const auto text = documents.text(file).value_or("");
-  return has_template_ending(file) ? has_placeholders(file, text)
+  return has_template_ending(file) ? has_template_placeholders(file, text)
                                    : !documents.parsed(file) && has_template(text);
 }
 
-FileFacts examine_file(const FileText& file) {
+FileFacts examine_file(const FileToExamine& file) {
   const std::string name(file.file);
   if (file.chosen == Chosen::by_search && may_have_commands(file.path)) {
     FileFacts script{.file = name, .is_named = false, .has_commands = true};
@@ -391,10 +398,10 @@ FileFacts examine_file(const FileText& file) {
   Documents documents;
   const auto sanitized_text = replace_surrogate_escapes(file.text);
   documents.add(name, sanitized_text ? *sanitized_text : file.text);
-  FileFacts facts = extract_references(name, documents);
+  FileFacts facts = extract_declarations_and_references(name, documents);
   facts.is_named = file.chosen == Chosen::by_name;
   if (const Documents::Parsed& parsed = documents.parsed(name))
-    add_documents(*parsed, file, facts);
+    classify_parsed_file(*parsed, file, facts);
   else
     facts.content = classify_unparsable_file(file, parsed.error());
   facts.references = find_addresses(name, documents);
@@ -406,8 +413,9 @@ FileFacts examine_file(const FileText& file) {
   if (!is_unrendered_template(file, facts)) return facts;
   const bool is_tempo =
       facts.content > Content::manifests || appears_to_configure_tempo(file.text, file.path);
-  return {.file = name,
-          .content = is_tempo && may_hold_settings(file) ? Content::unrendered : Content::other};
+  return {
+      .file = name,
+      .content = is_tempo && may_hold_tempo_settings(file) ? Content::unrendered : Content::other};
 }
 
 }  // namespace tempo_admission::discovery

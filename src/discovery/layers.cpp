@@ -40,7 +40,7 @@ constexpr std::string_view harmless_values =
 constexpr std::string_view settings_keys =
     "per_tenant_overrides overrides global_overrides structuredConfig config storage receivers";
 
-bool is_harmless_value_path(std::span<const std::string_view> path) {
+bool is_irrelevant_to_tempo_settings(std::span<const std::string_view> path) {
   for (const std::string_view key : path) {
     if (is_listed(key, settings_keys)) return false;
     if (is_listed(key, harmless_values)) return true;
@@ -50,11 +50,11 @@ bool is_harmless_value_path(std::span<const std::string_view> path) {
 
 // Returns `text` as YAML, with the type that Helm's --set would infer. Only true, false, null and
 // whole numbers are not strings, and "{a,b}" is a list.
-std::string infer_set_value(std::string_view text) {
+std::string helm_set_value_to_yaml(std::string_view text) {
   if (text.starts_with('{') && text.ends_with('}') && !has_template(text)) {
     std::vector<std::string> items;
     for (const auto item : split(text.substr(1, text.size() - 2), ','))
-      items.push_back(infer_set_value(item));
+      items.push_back(helm_set_value_to_yaml(item));
     return '[' + joined(items) + ']';
   }
   const auto word = lower_case(text);
@@ -85,7 +85,7 @@ std::string to_typed_yaml(std::string_view text, Layer::Typing typing) {
       text.size() > 1 && text.find_first_of("'\"") == 0 && text.back() == text.front();
   if (typing == Layer::Typing::infer_unless_quoted && has_quotes)
     return quote_for_yaml(text.substr(1, text.size() - 2));
-  return typing == Layer::Typing::string ? quote_for_yaml(text) : infer_set_value(text);
+  return typing == Layer::Typing::string ? quote_for_yaml(text) : helm_set_value_to_yaml(text);
 }
 
 // Returns a --set or --set-string flag. `typed_yaml` is the result of to_typed_yaml() for `text`.
@@ -134,10 +134,11 @@ class LayerReader {
     helm::ReleaseValues& values = merged_.values;
     values.merged = helm::merge(std::move(layers_));
     if (roots.size() == 1 && !roots.begin()->empty()) values.root = *roots.begin() + '.';
-    merged_.is_enabled = std::ranges::all_of(
-        release_.conditions, [this](auto& condition) { return is_condition_met(condition); });
+    merged_.is_enabled = std::ranges::all_of(release_.conditions, [this](auto& condition) {
+      return is_dependency_condition_met(condition);
+    });
     if (const Value* subchart_values = find_path(values.merged, release_.subchart))
-      add_gaps_for_unknown_variables(*subchart_values, {});
+      report_unknown_variables_in_values(*subchart_values, {});
     return std::move(merged_);
   }
 
@@ -146,7 +147,7 @@ class LayerReader {
  private:
   // Evaluates a dependency's `condition`, a comma-separated list of value paths. The first path
   // that holds a boolean decides. Source: Helm's pkg/chartutil/dependencies.go.
-  [[nodiscard]] bool is_condition_met(std::string_view condition) const {
+  [[nodiscard]] bool is_dependency_condition_met(std::string_view condition) const {
     for (const auto path : split(condition, ','))
       if (const Value* value = find_path(merged_.values.merged, without_blanks_around(path)))
         if (const bool* is_on = std::get_if<bool>(&value->scalar)) return *is_on;
@@ -154,15 +155,15 @@ class LayerReader {
   }
 
   // Records why some values are unknown. Pass `parameter` if only that --set parameter is affected.
-  void add_gap(Place place, std::string reason, std::string_view parameter = {}) {
+  void record_unknown_values(Place place, std::string reason, std::string_view parameter = {}) {
     merged_.gaps.push_back({.place = std::move(place),
                             .reason = std::move(reason),
                             .only_value = relative_to_subchart(value_path_of_parameter(parameter),
                                                                release_.subchart)});
   }
 
-  void add_unread_values_gap(Place place, std::string reason) {
-    add_gap(std::move(place), std::move(reason));
+  void record_unreadable_values(Place place, std::string reason) {
+    record_unknown_values(std::move(place), std::move(reason));
     merged_.gaps.back().has_unread_settings = true;
   }
 
@@ -175,10 +176,10 @@ class LayerReader {
                             layer.text.value_or(std::string(documents_.text(file).value_or(""))),
                             documents_.position(file, std::max(layer.line, 1U)));
     if (is_file && is_unsupported_template(layer))
-      return add_unread_values_gap({file}, "is a template; render it first");
+      return record_unreadable_values({file}, "is a template; render it first");
     if (const Documents::Parsed& parsed = documents_.parsed(file); !parsed) {
       if (documents_.text(file)) merged_.failures.push_back(describe(file, parsed.error()));
-      return add_unread_values_gap({file}, "its values cannot be read");
+      return record_unreadable_values({file}, "its values cannot be read");
     }
     if (const Value* value = documents_.find(layer.address)) add_value(layer, *value);
   }
@@ -197,12 +198,13 @@ class LayerReader {
     const Place place = documents_.place(value);
     const std::string raw_text(value.source ? value.source.text() : "");
     if (raw_text.starts_with("ENC[") || find_path(value, "sops.mac") != nullptr)
-      return add_gap(place, sops_encrypted_reason, layer.parameter);
+      return record_unknown_values(place, sops_encrypted_reason, layer.parameter);
     if (value.kind == NodeKind::scalar) return add_scalar(layer, value, raw_text);
     if (!layer.parameter.empty())
-      return add_gap(place, "a list as a parameter is not followed", layer.parameter);
-    add_mapping(layer, value,
-                !layer.address.steps.empty() && layer.variables && layer.variables->drops_quotes);
+      return record_unknown_values(place, "a list as a parameter is not followed", layer.parameter);
+    add_mapping_layer(
+        layer, value,
+        !layer.address.steps.empty() && layer.variables && layer.variables->drops_quotes);
   }
 
   void add_scalar(const Layer& layer, const Value& value, const std::string& raw_text) {
@@ -213,7 +215,7 @@ class LayerReader {
     if (!std::holds_alternative<std::string>(value.scalar)) return;
     const Documents::Parsed& inner =
         documents_.parse_embedded(value, is_packed ? Packing::base64 : Packing::none);
-    if (inner && !inner->empty()) return add_mapping(layer, inner->back(), false);
+    if (inner && !inner->empty()) return add_mapping_layer(layer, inner->back(), false);
     if (!inner) report_unparsable_values(layer, raw_text, documents_.place(value), inner.error());
   }
 
@@ -226,7 +228,7 @@ class LayerReader {
       return;
     const bool is_template =
         has_template(text) || (layer.variables && !expand(text, *layer.variables).unknown.empty());
-    add_unread_values_gap(
+    record_unreadable_values(
         place, is_template ? "is a template; render it first" : "its values cannot be read");
     if (is_template) return;
     const Place error_place = documents_.place(parse_error.position);
@@ -240,8 +242,8 @@ class LayerReader {
     if (layer.parameter.empty()) {
       const Value value = texts_.read_made(text, start);
       if (value.kind != NodeKind::mapping)
-        add_unread_values_gap(documents_.place(start), "its values cannot be read");
-      return add_mapping(layer, value, false);
+        record_unreadable_values(documents_.place(start), "its values cannot be read");
+      return add_mapping_layer(layer, value, false);
     }
     const auto value = expand_variables(text, layer);
     const auto typed_yaml = to_typed_yaml(value, layer.typing);
@@ -257,13 +259,14 @@ class LayerReader {
     const auto name = layer.parameter.substr(0, layer.parameter.find('['));
     if (name == layer.parameter)
       return layers_.push_back(texts_.read_parameter(parameter_to_yaml(layer, typed_yaml), start));
-    if (is_harmless_value_path(names_in_path(name))) return;
-    add_gap(documents_.place(start),
-            "an item of a list, as in " + in_quotes(name + "[0]") + ", is not followed", name);
+    if (is_irrelevant_to_tempo_settings(names_in_path(name))) return;
+    record_unknown_values(
+        documents_.place(start),
+        "an item of a list, as in " + in_quotes(name + "[0]") + ", is not followed", name);
     if (is_flag && unknown_variables_.empty()) merged_.gaps.back().resolvable_by = Renderer::helm;
   }
 
-  void add_mapping(const Layer& layer, Value mapping, bool drops_quotes) {
+  void add_mapping_layer(const Layer& layer, Value mapping, bool drops_quotes) {
     if (mapping.kind != NodeKind::mapping) return;
     if (!merged_.values.ignored_document)
       merged_.values.ignored_document = texts_.ignored_document(mapping);
@@ -278,7 +281,7 @@ class LayerReader {
 
   std::string expand_variables(std::string_view text, const Layer& layer) {
     if (!layer.variables) return std::string(text);
-    Expanded result = expand(text, *layer.variables);
+    ExpandedText result = expand(text, *layer.variables);
     unknown_variables_.insert(result.unknown.begin(), result.unknown.end());
     return std::move(result.text);
   }
@@ -307,8 +310,8 @@ class LayerReader {
 
   // Reports the variables in the merged values that could not be expanded. Skips keys that cannot
   // affect Tempo's settings.
-  void add_gaps_for_unknown_variables(const Value& value, std::string_view key) {
-    if (unknown_variables_.empty() || is_harmless_value_path(path_)) return;
+  void report_unknown_variables_in_values(const Value& value, std::string_view key) {
+    if (unknown_variables_.empty() || is_irrelevant_to_tempo_settings(path_)) return;
     const auto* text = std::get_if<std::string>(&value.scalar);
     const Variables all_syntaxes{.has_braces = true,
                                  .has_parentheses = true,
@@ -317,13 +320,14 @@ class LayerReader {
     for (const std::string& variable :
          expand(std::string(key) + ' ' + (text ? *text : ""), all_syntaxes).unknown) {
       if (!unknown_variables_.contains(variable)) continue;
-      Gap& gap = merged_.gaps.emplace_back(variable_gap(documents_.place(value), variable));
+      Gap& gap =
+          merged_.gaps.emplace_back(make_unknown_variable_gap(documents_.place(value), variable));
       if (key.find(variable) == std::string_view::npos) gap.only_value = joined(path_, ".");
       if (key == "tag") gap.kind = GapKind::patch;  // the tag selects the Tempo version
     }
-    for (const Value& item : value.items) add_gaps_for_unknown_variables(item, {});
+    for (const Value& item : value.items) report_unknown_variables_in_values(item, {});
     for (const Member& member : value.members) {
-      add_gaps_for_unknown_variables(member.value, path_.emplace_back(member.key));
+      report_unknown_variables_in_values(member.value, path_.emplace_back(member.key));
       path_.pop_back();
     }
   }

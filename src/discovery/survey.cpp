@@ -80,16 +80,17 @@ bool is_for_other_chart(const FileFacts& facts, const Repository& repository) {
          find_chart_for_values(facts.file, repository).has_value();
 }
 
-Gap template_gap(const std::string& file) {
+Gap make_unrendered_template_gap(const std::string& file) {
   return {.place = {file}, .reason = "is a template; render it first", .kind = GapKind::file};
 }
 
 // Reports each chart template that renders a Tempo release as an unread file. Skips templates that
 // are already classified as `unrendered`, because add_standalone_files() reports those.
-void add_gaps_for_release_templates(const Repository& repository, std::vector<Gap>& unread_files) {
+void report_unrendered_release_templates(const Repository& repository,
+                                         std::vector<Gap>& unread_files) {
   for (const std::string& file : find_release_templates(repository))
     if (repository.facts_of(file).content != Content::unrendered)
-      unread_files.push_back(template_gap(file));
+      unread_files.push_back(make_unrendered_template_gap(file));
 }
 
 // Returns whether every key in `values` also exists in `defaults`. Compares only `depth` levels,
@@ -116,8 +117,8 @@ bool matches_local_chart(const Gap& gap, const std::string& file, Repository& re
 
 // Marks a standalone values file as only partly known if one of `unread_files` may use it. That
 // file may belong to a local chart with unknown templates, or may mention the values file's name.
-void add_gap_if_possibly_used(std::span<const Gap> unread_files, Repository& repository,
-                              Installation& installation) {
+void mark_partial_if_used_by_unread_file(std::span<const Gap> unread_files, Repository& repository,
+                                         Installation& installation) {
   const auto possible_user = std::ranges::find_if(unread_files, [&](const Gap& gap) {
     return gap.is_of_unknown_chart ||
            has_any_word(repository.documents.text(gap.place.file).value_or(""),
@@ -152,12 +153,12 @@ void add_standalone_files(const Repository& repository, const std::set<std::stri
     if (is_tenant_declaration(facts, entry) || is_in_vendored_chart(facts.file, repository))
       continue;
     if (kind == Content::unrendered)
-      unread_files.push_back(template_gap(facts.file));
+      unread_files.push_back(make_unrendered_template_gap(facts.file));
     else if (kind == Content::unreadable)
       unread_files.push_back(
           {.place = {facts.file}, .reason = "is not valid YAML", .kind = GapKind::file});
     else if (is_for_other_chart(facts, repository))
-      unread_files.push_back(unknown_chart_gap({facts.file}));
+      unread_files.push_back(make_unknown_chart_gap({facts.file}));
     else
       drafts.push_back({.installation = build_standalone_installation(facts, entry)});
   }
@@ -165,8 +166,8 @@ void add_standalone_files(const Repository& repository, const std::set<std::stri
 
 // Returns the files that need not be reported as unrecognized uses of Tempo: the files of Tempo's
 // releases, tenant declarations, and files with a "# tempo-admission/" comment.
-std::set<std::string> collect_accounted_files(const std::vector<InstallationDraft>& drafts,
-                                              const Repository& repository) {
+std::set<std::string> collect_recognized_files(const std::vector<InstallationDraft>& drafts,
+                                               const Repository& repository) {
   std::set<std::string> files;
   for (const InstallationDraft& draft : drafts) {
     if (!draft.is_tempo || !draft.installation.release) continue;
@@ -184,7 +185,8 @@ std::set<std::string> collect_accounted_files(const std::vector<InstallationDraf
 // Collects the names that link the release to other files, such as the names of the ConfigMaps that
 // hold its values. `names` must already contain the chart sources (such as OCIRepositories) that
 // provide Tempo's charts.
-void add_linking_names(const ReleaseReference& release, std::set<std::string_view>& names) {
+void collect_names_linked_to_release(const ReleaseReference& release,
+                                     std::set<std::string_view>& names) {
   const auto directory = directory_of(release.origin.place.file);
   if (release.is_chart)
     names.insert({name_of(directory.substr(0, directory.size() - 1)), release.subchart});
@@ -192,8 +194,8 @@ void add_linking_names(const ReleaseReference& release, std::set<std::string_vie
       (release.source.empty() || !names.contains(name_of(release.source))))
     return;
   if (release.tool == Tool::flux || release.tool == Tool::k3s) names.insert(release.name);
-  for (const LayerReference& layer : release.layers)
-    if (const auto object = directory_of(layer.name); layer.by == LayerReference::By::entry)
+  for (const ValuesLayerReference& layer : release.layers)
+    if (const auto object = directory_of(layer.name); layer.by == ValuesLayerReference::By::entry)
       names.insert(name_of(object.substr(0, object.size() - 1)));
 }
 
@@ -229,10 +231,10 @@ std::string explain_why_not_values(const std::vector<Value>& documents, bool is_
 
 // Returns a layer for each file that is not in `used_files`. Adds a message to `failures` for each
 // file that cannot be used as values.
-std::vector<Layer> build_layers_from_unused_files(std::span<const std::string> files,
-                                                  const std::set<std::string>& used_files,
-                                                  Documents& documents,
-                                                  std::vector<std::string>& failures) {
+std::vector<Layer> build_layers_from_plain_values_files(std::span<const std::string> files,
+                                                        const std::set<std::string>& used_files,
+                                                        Documents& documents,
+                                                        std::vector<std::string>& failures) {
   std::vector<Layer> layers;
   bool has_values = !used_files.empty();
   for (const std::string& file : files) {
@@ -262,13 +264,13 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
               Rendering rendering, const std::string& namespace_name) {
   Documents documents(std::move(read));
   Repository repository(facts, std::move(files), documents);
-  const Scopes scopes(repository);
+  const DeploymentScopes scopes(repository);
   std::set<std::string> used_files;
   std::vector<InstallationDraft> drafts =
       find_release_installations(scopes, repository, used_files);
   for (InstallationDraft& draft : drafts) {
     add_config_object_fingerprints(draft, scopes, repository);
-    if (draft.is_tempo) record_stray_values(draft.installation, repository);
+    if (draft.is_tempo) record_values_outside_tempo_subchart(draft.installation, repository);
   }
 
   add_user_written_services(drafts, scopes);
@@ -279,23 +281,23 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
   });
   Survey result;
   add_standalone_files(repository, used_files, drafts, result.unread);
-  pair_unmounted_files(drafts, documents);
-  add_gaps_for_release_templates(repository, result.unread);
+  pair_unmounted_configs_with_overrides(drafts, documents);
+  report_unrendered_release_templates(repository, result.unread);
   for (InstallationDraft& draft : drafts)
     if (draft.scope == nullptr && draft.installation.release &&
         repository.facts_of(draft.installation.place.file).corrections.empty())
-      add_gap_if_possibly_used(result.unread, repository, draft.installation);
+      mark_partial_if_used_by_unread_file(result.unread, repository, draft.installation);
   mark_standalone_values_files(drafts, repository);
-  append(result.unread, scopes.incomplete_build_gaps());
-  auto accounted_files = collect_accounted_files(drafts, repository);
+  append(result.unread, scopes.incomplete_kustomize_builds());
+  auto accounted_files = collect_recognized_files(drafts, repository);
   if (rendering == Rendering::on)
-    finish_survey_with_renders(std::move(drafts), scopes, namespace_name, repository, result);
+    finish_survey_and_plan_rendering(std::move(drafts), scopes, namespace_name, repository, result);
   else
     finish_survey(std::move(drafts), scopes, repository, result);
-  add_mounted_limits(result.installations, documents);
-  add_provisioning(result.installations, scopes, documents);
-  add_gaps_for_leftover_files(result.installations, std::move(accounted_files), repository,
-                              result.unread);
+  link_tenant_limits_to_installations(result.installations, documents);
+  analyze_tenant_provisioning(result.installations, scopes, documents);
+  report_unrecognized_tempo_deployments(result.installations, std::move(accounted_files),
+                                        repository, result.unread);
   result.wanted = repository.names.missing_hidden_paths();
   return result;
 }
@@ -308,7 +310,7 @@ std::vector<std::string> linking_names(std::span<const FileFacts> facts) {
   for (const FileFacts& file : facts) {
     names.insert(file.linking_words.begin(), file.linking_words.end());
     for (const ReleaseReference& release : file.declared.releases)
-      add_linking_names(release, names);
+      collect_names_linked_to_release(release, names);
     for (const Installation& resource : file.declared.resources)
       names.insert(name_of(resource.storage_secret));
     for (const Container& container : file.declared.containers)
@@ -318,12 +320,12 @@ std::vector<std::string> linking_names(std::span<const FileFacts> facts) {
   return {names.begin(), names.end()};
 }
 
-ValuesSurvey survey_values(std::span<const std::string> files, Documents& documents) {
+ReleasesInValuesFiles survey_values(std::span<const std::string> files, Documents& documents) {
   std::vector<FileFacts> facts;
   for (const std::string& file : std::set(files.begin(), files.end()))
-    facts.push_back(extract_references(file, documents));
+    facts.push_back(extract_declarations_and_references(file, documents));
   Repository repository(facts, {files.begin(), files.end()}, documents);
-  const Scopes scopes(repository);
+  const DeploymentScopes scopes(repository);
   std::set<std::string> used_files;
   std::vector<InstallationDraft> drafts =
       find_release_installations(scopes, repository, used_files);
@@ -341,8 +343,9 @@ ValuesSurvey survey_values(std::span<const std::string> files, Documents& docume
     for (const Layer& layer : draft.installation.release->layers)
       if (documents.parsed(layer.address.file)) used_files.insert(layer.address.file);
   }
-  ValuesSurvey result;
-  if (auto layers = build_layers_from_unused_files(files, used_files, documents, result.failures);
+  ReleasesInValuesFiles result;
+  if (auto layers =
+          build_layers_from_plain_values_files(files, used_files, documents, result.failures);
       !layers.empty()) {
     InstallationDraft plain_values{
         {.place = {layers.front().address.file}, .tool = Tool::values, .release = Release()}};
@@ -353,7 +356,7 @@ ValuesSurvey survey_values(std::span<const std::string> files, Documents& docume
   finalize_drafts(drafts, repository, unread_files);
   for (InstallationDraft& draft : drafts)
     result.installations.push_back(std::move(draft.installation));
-  add_mounted_limits(result.installations, documents);
+  link_tenant_limits_to_installations(result.installations, documents);
   return result;
 }
 

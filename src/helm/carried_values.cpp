@@ -43,7 +43,7 @@ constexpr auto limit_key_prefixes = std::to_array<std::string_view>(
     {"ingestion", "read", "compaction", "metrics_generator", "global", "storage", "forwarders",
      "cost_attribution", "max_", "block_retention", "parquet_"});
 
-bool has_limit_prefix(const Member& member) {
+bool is_tenant_limit_key(const Member& member) {
   return std::ranges::any_of(
       limit_key_prefixes, [&](std::string_view prefix) { return member.key.starts_with(prefix); });
 }
@@ -54,7 +54,7 @@ bool is_tenant_entry(const Member& member) {
   const bool is_setting_name = is_one_of(member.key, limit_key_prefixes) ||
                                member.key.starts_with("metrics_generator_") ||
                                member.key == "defaults" || is_one_slip(member.key, "defaults");
-  return !is_setting_name && std::ranges::any_of(member.value.members, has_limit_prefix);
+  return !is_setting_name && std::ranges::any_of(member.value.members, is_tenant_limit_key);
 }
 
 KeyPath parse_key_path(std::string_view path) {
@@ -94,11 +94,11 @@ bool have_equal_content(const Value& left, const Value& right) {
 
 // Returns whether all of `document_value` is still present in `merged`, the release's final values.
 // That is false if a later values file overrides any of it.
-bool survives_merge(const Value& document_value, const Value* merged) {
+bool is_unchanged_in_merged_values(const Value& document_value, const Value* merged) {
   if (merged == nullptr) return false;
   if (document_value.kind != NodeKind::mapping) return document_value.source == merged->source;
   return std::ranges::all_of(document_value.members, [&](const Member& member) {
-    return survives_merge(member.value, find_member(*merged, member.key));
+    return is_unchanged_in_merged_values(member.value, find_member(*merged, member.key));
   });
 }
 
@@ -124,7 +124,7 @@ class KeyMover {
       case MoveKind::value:
         return move_or_merge(from, parse_key_path(row.to));
       case MoveKind::settings:
-        return move_settings(from, parse_key_path(row.to));
+        return move_overrides_settings(from, parse_key_path(row.to));
       case MoveKind::tenants:
         return move_tenants(from, parse_key_path(row.to));
       case MoveKind::flag:
@@ -147,7 +147,7 @@ class KeyMover {
     if (++steps_ > max_steps) return record_failure("too many entries would have to be merged");
     const Value* document_value = value_at_keys(document_values_, from);
     return (document_value != nullptr &&
-            survives_merge(*document_value, value_at_keys(merged_, from))) ||
+            is_unchanged_in_merged_values(*document_value, value_at_keys(merged_, from))) ||
            record_failure("other values of the release set " + in_quotes(joined(from, ".")) +
                           " too");
   }
@@ -189,8 +189,8 @@ class KeyMover {
   // Moves the settings for the `overrides` block of tempo.yaml. Fails if they include tenant limits
   // in the legacy flat format: the chart adds `overrides.defaults`, and Tempo refuses to load both
   // formats together.
-  void move_settings(const KeyPath& from, const KeyPath& to) {
-    if (std::ranges::none_of(value_at_keys(document_values_, from)->members, has_limit_prefix))
+  void move_overrides_settings(const KeyPath& from, const KeyPath& to) {
+    if (std::ranges::none_of(value_at_keys(document_values_, from)->members, is_tenant_limit_key))
       return move_or_merge(from, to);
     record_failure("its limits are in the legacy format; write them below " +
                    in_quotes(joined(append_key(to, "defaults"), ".")));
@@ -260,7 +260,7 @@ class KeyMover {
 
 // Returns the rows of `moved_keys` that must be applied together to move the key at `path`. The
 // result is empty if this chart version has not moved that key.
-std::vector<MovedKey> find_move_rows(std::string_view path, const ChartValues& values) {
+std::vector<MovedKey> find_key_moves_for_path(std::string_view path, const ChartValues& values) {
   const std::string label = values.release->label();
   const auto matching_row = std::ranges::find_if(moved_keys, [&](const MovedKey& row) {
     return row.from == path && is_in_range(label, row.charts);
@@ -277,8 +277,8 @@ std::vector<MovedKey> find_move_rows(std::string_view path, const ChartValues& v
 // Returns the path from the document root to the chart's values, such as spec.values in a
 // HelmRelease. It locates `member` in the document and strips `path`, the member's path within the
 // values. Returns nullopt if the member is written elsewhere, as under a YAML anchor.
-std::optional<KeyPath> find_values_root(const yaml::Node& root, const Member& member,
-                                        const KeyPath& path) {
+std::optional<KeyPath> find_path_to_chart_values(const yaml::Node& root, const Member& member,
+                                                 const KeyPath& path) {
   auto full_path = yaml::path_to_key(root, member.written);
   if (!full_path || full_path->size() < path.size() ||
       !std::ranges::equal(std::span(*full_path).last(path.size()), path))
@@ -304,7 +304,7 @@ std::vector<std::string> tenant_names_in(const Value& overrides) {
 
 void add_carrying_edit(std::string_view path, const ChartValues& values, const Texts& texts,
                        Diagnostic& finding) {
-  const auto rows = find_move_rows(path, values);
+  const auto rows = find_key_moves_for_path(path, values);
   const Member* member = member_at(*values.users, path);
   if (rows.empty() || member == nullptr) return;
   finding.no_edits_because = not_editable_reason;
@@ -314,7 +314,8 @@ void add_carrying_edit(std::string_view path, const ChartValues& values, const T
     finding.no_edits_because = "its document is too large";
     return;
   }
-  const auto values_root = find_values_root(text->document.root(), *member, parse_key_path(path));
+  const auto values_root =
+      find_path_to_chart_values(text->document.root(), *member, parse_key_path(path));
   const auto document_tree = yaml::to_value(text->document.root(), {}, member->value.text);
   const Value* document_values =
       values_root && document_tree ? value_at_keys(*document_tree, *values_root) : nullptr;

@@ -20,7 +20,7 @@ namespace {
 
 // Parses a string value again as YAML. A template prints a string without its quotes, so "3200"
 // becomes a number.
-void reparse_as_printed(Value& value) {
+void reparse_string_as_yaml(Value& value) {
   const std::string text(string_of(&value));
   if (value.scalar == yaml::Scalar(std::string())) value.scalar = yaml::Null();
   if (text.empty() || text.find("{{") != std::string::npos) return;
@@ -33,21 +33,22 @@ void reparse_as_printed(Value& value) {
   value = *std::move(parsed);
 }
 
-Value substitute_values(Value field, const ChartValues& values, Passage& passage) {
-  for (Value& item : field.items) item = substitute_values(std::move(item), values, passage);
+Value replace_placeholders_with_values(Value field, const ChartValues& values, Passage& passage) {
+  for (Value& item : field.items)
+    item = replace_placeholders_with_values(std::move(item), values, passage);
   for (Member& member : field.members)
-    member.value = substitute_values(std::move(member.value), values, passage);
+    member.value = replace_placeholders_with_values(std::move(member.value), values, passage);
   const auto source = source_of(field);
   if (source.empty()) return field;
   Value value = values.at(source);
   if (!passage.pass(value, "")) return {};
-  if (!string_of(&field).starts_with("==")) reparse_as_printed(value);
+  if (!string_of(&field).starts_with("==")) reparse_string_as_yaml(value);
   return value;
 }
 
 // Returns the user's key that satisfies one of the field's conditions, or null if only chart
 // defaults do.
-const Member* find_enabling_key(const ChartField& field, const Value& users) {
+const Member* find_user_key_enabling_field(const ChartField& field, const Value& users) {
   for (const std::string_view condition : field.conditions)
     if (const Member* user_key = member_at(users, condition.substr(0, condition.find('='))))
       return user_key;
@@ -57,7 +58,7 @@ const Member* find_enabling_key(const ChartField& field, const Value& users) {
 // Returns whether setting the field at `path` would mix the two formats of overrides, which Tempo
 // refuses to load. That happens if `path` is under `overrides.defaults` and an old chart writes a
 // tenant limit in the legacy flat format.
-bool conflicts_with_legacy_limit(std::string_view path, const ChartValues& values,
+bool would_mix_overrides_formats(std::string_view path, const ChartValues& values,
                                  std::span<const ChartField> fields) {
   const auto flat =
       std::ranges::find(fields, "overrides.metrics_generator_processors", &ChartField::path);
@@ -75,7 +76,7 @@ std::string_view source_of(const Value& field) {
 // Searches `fields` backwards, because later fields are merged over earlier ones.
 ValuesKey find_values_key(std::string_view path, const ChartValues& values,
                           std::span<const ChartField> fields) {
-  if (conflicts_with_legacy_limit(path, values, fields)) return {};
+  if (would_mix_overrides_formats(path, values, fields)) return {};
   const std::string structured = std::string(structured_config_key) + '.' + std::string(path);
   ValuesKey fallback{values.release->reads(structured) ? structured : ""};
   if (member_at(*values.users, fallback.path) != nullptr) return fallback;
@@ -100,9 +101,11 @@ Value chart_config(const ChartValues& values, std::span<const ChartField> fields
   Value config{.kind = NodeKind::mapping, .members = {}};
   for (const ChartField& field : fields) {
     if (!values.hold(field.conditions)) continue;
-    Member& member = make_member(config, field.path, find_enabling_key(field, *values.users));
+    Member& member =
+        make_member(config, field.path, find_user_key_enabling_field(field, *values.users));
     const auto text = member.value.text;
-    overlay(member.value, substitute_values(*field.value, values, passage), Nulls::replace);
+    overlay(member.value, replace_placeholders_with_values(*field.value, values, passage),
+            Nulls::replace);
     if (const Member* user_key = member_at(*values.users, source_of(*field.value)))
       member.written = user_key->written;
     else if (!member.value.source)

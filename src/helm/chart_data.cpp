@@ -32,7 +32,7 @@ std::string_view embedded_text(std::string_view name);
 
 namespace {
 
-Value read_records(const std::string& file) {
+Value read_embedded_chart_data(const std::string& file) {
   Value data = yaml::to_value(yaml::read(embedded_text(file)).value().root()).value();
   clear_source_positions(data);
   return data;
@@ -44,39 +44,40 @@ std::span<const Member> version_ranges_in(const Value& data) {
   return {std::ranges::find(data.members, "releases", &Member::key) + 1, data.members.end()};
 }
 
-bool is_at_least(std::string_view label, const ChartRelease& release) {
+bool is_chart_version_at_least(std::string_view label, const ChartRelease& release) {
   return is_in_range(label, joined(std::array{release.name, release.version}, " >="));
 }
 
 // The built-in data about one chart, from its three files in charts/.
-struct RecordedChart {
-  explicit RecordedChart(std::string_view chart)
+struct BuiltInChartData {
+  explicit BuiltInChartData(std::string_view chart)
       : name(chart),
-        data(read_records(std::string(chart) + ".yaml")),
-        reported(read_records(std::string(chart) + ".reported.yaml")),
-        shapes(read_records(std::string(chart) + ".shapes.yaml")) {
+        data(read_embedded_chart_data(std::string(chart) + ".yaml")),
+        reported(read_embedded_chart_data(std::string(chart) + ".reported.yaml")),
+        shapes(read_embedded_chart_data(std::string(chart) + ".shapes.yaml")) {
     for (const Member& tempo : members_at(data, "releases"))
       for (const Value& version : tempo.value.items)
         releases.push_back({.name = name, .version = string_of(&version), .tempo = tempo.key});
     for (const Member& tempo : members_at(reported, "releases"))
       for (const Value& version : tempo.value.items)
-        add_reported_release({.name = name, .version = string_of(&version), .tempo = tempo.key});
+        add_user_reported_release(
+            {.name = name, .version = string_of(&version), .tempo = tempo.key});
   }
 
   [[nodiscard]] std::span<const Member> ranges() const { return version_ranges_in(data); }
 
-  [[nodiscard]] std::span<const ChartRelease> releases_through(std::string_view label) const {
+  [[nodiscard]] std::span<const ChartRelease> releases_up_to_version(std::string_view label) const {
     const auto is_reached = [label](const ChartRelease& release) {
-      return is_at_least(label, release);
+      return is_chart_version_at_least(label, release);
     };
     return {releases.begin(), std::ranges::partition_point(releases, is_reached)};
   }
 
   // Inserts a chart version from the .reported.yaml file, unless `releases` already has that
   // version.
-  void add_reported_release(ChartRelease release) {
+  void add_user_reported_release(ChartRelease release) {
     const std::string label = release.label();
-    const auto earlier = releases_through(label);
+    const auto earlier = releases_up_to_version(label);
     if (earlier.back().version == release.version) return;
     const auto covers_release = [&](const Member& range) { return is_in_range(label, range.key); };
     release.known = std::ranges::any_of(version_ranges_in(reported), covers_release) ? Known::config
@@ -91,18 +92,18 @@ struct RecordedChart {
   std::vector<ChartRelease> releases;  // oldest first; only names and versions are set
 };
 
-const std::array<RecordedChart, 2>& recorded_charts() {
-  static const std::array charts{RecordedChart("tempo"), RecordedChart("tempo-distributed")};
+const std::array<BuiltInChartData, 2>& all_built_in_chart_data() {
+  static const std::array charts{BuiltInChartData("tempo"), BuiltInChartData("tempo-distributed")};
   return charts;
 }
 
-const RecordedChart& recorded_chart(std::string_view name_or_label) {
-  const auto& [single, distributed] = recorded_charts();
+const BuiltInChartData& built_in_chart_data_for(std::string_view name_or_label) {
+  const auto& [single, distributed] = all_built_in_chart_data();
   return name_or_label.starts_with(distributed.name) ? distributed : single;
 }
 
-std::span<const ChartRelease> releases_up_to(std::string_view label) {
-  return recorded_chart(label).releases_through(label);
+std::span<const ChartRelease> chart_releases_up_to_version(std::string_view label) {
+  return built_in_chart_data_for(label).releases_up_to_version(label);
 }
 
 std::string_view major_version_of(const ChartRelease& release) {
@@ -115,7 +116,7 @@ std::vector<std::string_view> strings_at(const Value& value, std::string_view pa
   return strings;
 }
 
-void apply_range_records(const Member& range, ChartRelease& release) {
+void apply_version_range_data(const Member& range, ChartRelease& release) {
   for (const Member& mapping : members_at(range.value, "keys"))
     for (const Value& key : mapping.value.items)
       release.keys[mapping.key].push_back(string_of(&key));
@@ -130,7 +131,7 @@ void apply_range_records(const Member& range, ChartRelease& release) {
     make_member(release.defaults, default_value.key).value = default_value.value;
 }
 
-void add_shapes(const Member& range, ChartRelease& release) {
+void add_required_value_types(const Member& range, ChartRelease& release) {
   for (const Member& section : range.value.members)
     for (const Member& group : section.value.members)
       for (const std::string_view path : strings_at(group.value, ""))
@@ -140,14 +141,14 @@ void add_shapes(const Member& range, ChartRelease& release) {
 
 SharedRelease load_release_data(ChartRelease release) {
   const std::string label = release.label();
-  const RecordedChart& chart = recorded_chart(release.name);
+  const BuiltInChartData& chart = built_in_chart_data_for(release.name);
   for (const Member& range : chart.ranges())
-    if (is_in_range(label, range.key)) apply_range_records(range, release);
+    if (is_in_range(label, range.key)) apply_version_range_data(range, release);
   for (const Member& range : version_ranges_in(chart.reported))
     if (release.known != Known::all && is_in_range(label, range.key))
-      apply_range_records(range, release);
+      apply_version_range_data(range, release);
   for (const Member& range : chart.shapes.members)
-    if (is_in_range(label, range.key)) add_shapes(range, release);
+    if (is_in_range(label, range.key)) add_required_value_types(range, release);
   std::ranges::sort(release.fields, {}, [](const ChartField& field) {
     return std::tuple(-std::ranges::count(field.path, '.'), field.path, string_of(field.value));
   });
@@ -163,7 +164,7 @@ std::int64_t template_digest(std::string_view text) {
 
 // Returns the version that follows `sign` in a range such as "tempo >=1.8.0 <2.0.0", or "" if there
 // is none.
-std::string_view range_bound_after(std::string_view range, char sign) {
+std::string_view version_after_operator(std::string_view range, char sign) {
   const auto at = range.find(sign);
   if (at == std::string_view::npos) return {};
   range.remove_prefix(at + 1);
@@ -195,26 +196,26 @@ bool is_in_range(std::string_view label, std::string_view range) {
 }
 
 SharedRelease nearest_release(std::string_view label) {
-  if (const auto releases = releases_up_to(label); !releases.empty())
+  if (const auto releases = chart_releases_up_to_version(label); !releases.empty())
     return load_release_data(releases.back());
-  ChartRelease oldest = recorded_chart(label).releases.front();
+  ChartRelease oldest = built_in_chart_data_for(label).releases.front();
   oldest.tempo = tempo_before_records;
   return load_release_data(std::move(oldest));
 }
 
 SharedRelease operator_release(std::string_view section) {
-  static const Value data = read_records("tempo-operator.yaml");
-  static const Value keys = read_records("tempo-operator.keys.yaml");
+  static const Value data = read_embedded_chart_data("tempo-operator.yaml");
+  static const Value keys = read_embedded_chart_data("tempo-operator.keys.yaml");
   static const auto releases = [] {
     std::map<std::string_view, SharedRelease> by_section;
     for (const std::string_view name : {"TempoStack", "TempoMonolithic", "tenant"}) {
       ChartRelease release{name, string_of(find_member(data, "version")),
                            string_of(find_member(data, "tempo"))};
       if (const Member* kind_keys = member_at(keys, name)) {
-        apply_range_records(*kind_keys, release);
-        apply_range_records(*member_at(data, "both"), release);
+        apply_version_range_data(*kind_keys, release);
+        apply_version_range_data(*member_at(data, "both"), release);
       }
-      apply_range_records(*member_at(data, name), release);
+      apply_version_range_data(*member_at(data, name), release);
       by_section[name] = std::make_shared<const ChartRelease>(std::move(release));
     }
     return by_section;
@@ -223,22 +224,22 @@ SharedRelease operator_release(std::string_view section) {
 }
 
 Known known_of(std::string_view label) {
-  const auto releases = releases_up_to(label);
+  const auto releases = chart_releases_up_to_version(label);
   const bool is_listed = !releases.empty() && releases.back().label() == label;
   return is_listed ? releases.back().known : Known::nothing;
 }
 
 bool is_past_complete_records(std::string_view label) {
-  const RecordedChart& chart = recorded_chart(label);
+  const BuiltInChartData& chart = built_in_chart_data_for(label);
   const auto last = string_of(find_member(chart.reported, "complete_to"));
-  return is_at_least(label, {.name = chart.name, .version = last, .tempo = {}});
+  return is_chart_version_at_least(label, {.name = chart.name, .version = last, .tempo = {}});
 }
 
 // An unlisted chart version is assumed to install the same Tempo as the listed version before it.
 // That is also considered certain if the next listed version starts a new major version, because
 // both charts did so when they moved to Tempo 3.
 std::string tempo_of(std::string_view label) {
-  const auto earlier = releases_up_to(label);
+  const auto earlier = chart_releases_up_to_version(label);
   if (earlier.empty()) return std::string(tempo_before_records);
   const ChartRelease& nearest = earlier.back();
   const auto later = known_releases(nearest.name).subspan(earlier.size());
@@ -251,13 +252,13 @@ std::string tempo_of(std::string_view label) {
 }
 
 std::span<const ChartRelease> known_releases(std::string_view name) {
-  return recorded_chart(name).releases;
+  return built_in_chart_data_for(name).releases;
 }
 
 std::span<const SharedRelease> newest_releases() {
   static const std::vector<SharedRelease> newest = [] {
     std::vector<ChartRelease> selected;
-    for (const RecordedChart& chart : recorded_charts())
+    for (const BuiltInChartData& chart : all_built_in_chart_data())
       for (const ChartRelease& release : chart.releases) {
         if (release.known < Known::config) continue;
         if (!selected.empty() && selected.back().name == release.name &&
@@ -286,23 +287,23 @@ SharedRelease find_release_for_tempo(std::string_view name, std::string_view min
 
 SharedRelease find_release_with_template(std::string_view name, std::string_view config) {
   const yaml::Scalar digest = template_digest(config);
-  for (const Member& range : std::views::reverse(recorded_chart(name).ranges()))
+  for (const Member& range : std::views::reverse(built_in_chart_data_for(name).ranges()))
     for (const Member& template_entry : members_at(range.value, "templates"))
       if (template_entry.value.scalar == digest)
         return nearest_release(std::string(name) + '-' +
-                               std::string(range_bound_after(range.key, '=')));
+                               std::string(version_after_operator(range.key, '=')));
   return nullptr;
 }
 
 std::optional<std::string> describe_versions_reading_key(const ChartRelease& release,
                                                          std::string_view parent,
                                                          std::string_view key) {
-  for (const Member& range : std::views::reverse(recorded_chart(release.name).ranges()))
+  for (const Member& range : std::views::reverse(built_in_chart_data_for(release.name).ranges()))
     for (const Member& mapping : members_at(range.value, "keys")) {
       if (mapping.key != parent || !is_one_of(key, strings_at(mapping.value, ""))) continue;
       const bool is_past = is_in_range(release.label(), range.key.substr(0, range.key.find(" <")));
       return (is_past ? "before " : "since ") +
-             std::string(range_bound_after(range.key, is_past ? '<' : '='));
+             std::string(version_after_operator(range.key, is_past ? '<' : '='));
     }
   return std::nullopt;
 }

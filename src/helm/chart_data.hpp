@@ -57,12 +57,12 @@ struct ChartContainer {
   // Returns whether the chart's `defaults` block applies to this container's pod.
   [[nodiscard]] bool takes_defaults() const { return is_one_of("defaults.extraArgs", arguments); }
   // Returns the top-level values key of this container, such as "backendWorker".
-  [[nodiscard]] std::string_view values_key() const {
+  [[nodiscard]] std::string_view top_level_values_key() const {
     return tags.front().substr(0, tags.front().find('.'));
   }
 };
 
-struct ChartShape {
+struct RequiredValueType {
   std::string_view path;
   bool is_list = false;
   bool may_be_empty = false;
@@ -86,7 +86,7 @@ struct ChartRelease {
   std::vector<ChartField> fields = {};  // nested fields come before their parent mappings
   std::vector<ChartContainer> containers = {};
   yaml::Value defaults = {};
-  std::vector<ChartShape> shapes = {};
+  std::vector<RequiredValueType> shapes = {};
 
   [[nodiscard]] std::string label() const { return std::string(name) + '-' + std::string(version); }
   // Returns whether the mapping at `parent` has a fixed set of keys that does not include `key`.

@@ -28,9 +28,9 @@ bool is_single_binary(const ChartContainer& container) {
 
 // Concatenates the lists named `list`, such as `extraEnv`, from `global`, `defaults` and the
 // container's own block of values, in that order. The chart `tempo` uses only the last.
-std::vector<Value> collect_container_items(const ChartContainer& container,
-                                           const Installation& installation,
-                                           std::string_view list) {
+std::vector<Value> merge_value_lists_for_container(const ChartContainer& container,
+                                                   const Installation& installation,
+                                                   std::string_view list) {
   std::vector<Value> items;
   const auto add = [&](const Value* block) {
     if (block == nullptr) return;
@@ -44,16 +44,16 @@ std::vector<Value> collect_container_items(const ChartContainer& container,
     if (container.takes_defaults() || !installation.label)
       add(find_member(*installation.values, "defaults"));
   }
-  add(find_member(*installation.values, container.values_key()));
+  add(find_member(*installation.values, container.top_level_values_key()));
   return items;
 }
 
 // Returns the path of the `key` that applies to the container, or "" if it is not set. The
 // container's own block wins over `tempo`, which wins over `defaults`; they are not merged.
-std::string find_effective_path(std::string_view key, const ChartContainer& container,
-                                const Value& values, const ChartRelease& release) {
+std::string find_values_path_for_container(std::string_view key, const ChartContainer& container,
+                                           const Value& values, const ChartRelease& release) {
   for (const std::string_view block :
-       {container.values_key(), std::string_view("tempo"), std::string_view("defaults")})
+       {container.top_level_values_key(), std::string_view("tempo"), std::string_view("defaults")})
     if (auto path = path_below(block, key); release.reads(path) && is_true(find_path(values, path)))
       return path;
   return {};
@@ -113,7 +113,7 @@ ChartPod build_single_binary_pod(const Installation& installation) {
 ChartPod build_component_pod(const ChartContainer& container, const Installation& installation,
                              const ChartRelease& release) {
   const Value& values = *installation.values;
-  const std::string_view block = container.values_key();
+  const std::string_view block = container.top_level_values_key();
   const auto security_setting = [&](std::string_view context, std::string_view field,
                                     std::string_view chart_default) {
     const auto component_path = path_below(block, context);
@@ -129,7 +129,7 @@ ChartPod build_component_pod(const ChartContainer& container, const Installation
                .has_read_only_root = security_setting("containerSecurityContext",
                                                       "readOnlyRootFilesystem", "true") == "true",
                .init_containers = items_at(values, path_below(block, "initContainers")),
-               .volumes = collect_container_items(container, installation, "extraVolumes"),
+               .volumes = merge_value_lists_for_container(container, installation, "extraVolumes"),
                .data_volume = "data",
                .data_mount = "/var/tempo"};
   if (pod.user.empty()) pod.user = security_setting("podSecurityContext", "runAsUser", "");
@@ -160,7 +160,7 @@ FileSystem build_mount(const std::string& name, std::string path, const ChartPod
     if (mount.volume.empty() && text_at(volume, "name") == name)
       mount.volume = describe_persistent_volume(volume);
   if (mount.volume.starts_with("claim "))
-    mount.owner = initial_claim_owner(name, pod.fs_group, pod.init_containers);
+    mount.owner = owner_of_new_persistent_volume(name, pod.fs_group, pod.init_containers);
   return mount;
 }
 
@@ -174,7 +174,7 @@ void add_mounts(const ChartPod& pod, std::span<const Value> extra_mounts,
     const std::string path(string_of(find_member(extra_mount, "mountPath")));
     FileSystem& mount =
         file_systems.emplace_back(build_mount(text_at(extra_mount, "name"), path, pod));
-    mount.volume = describe_mounted_part(mount.volume, extra_mount);
+    mount.volume = describe_volume_with_sub_path(mount.volume, extra_mount);
   }
 }
 
@@ -196,8 +196,8 @@ std::vector<std::string> all_mount_paths(const TempoContainer& tempo) {
 void add_variables_of_chart(const ChartContainer& container, const Installation& installation,
                             TempoContainer& tempo) {
   const auto declared =
-      declared_variables(collect_container_items(container, installation, "extraEnvFrom"),
-                         collect_container_items(container, installation, "extraEnv"));
+      declared_variables(merge_value_lists_for_container(container, installation, "extraEnvFrom"),
+                         merge_value_lists_for_container(container, installation, "extraEnv"));
   const auto lookup_data = [&](const std::string& object) {
     const auto& objects = installation.release->objects;
     return objects.contains(object) ? objects.at(object) : unknown_data();
@@ -216,15 +216,16 @@ void describe_pod(const ChartContainer& container, const Installation& installat
   if (is_known) tempo.user = pod.user;
   if (is_memory_limit_known(installation))
     tempo.memory_limit_bytes = memory_limit_in_bytes(
-        text_at(values, path_below(container.values_key(), "resources.limits.memory")));
+        text_at(values, path_below(container.top_level_values_key(), "resources.limits.memory")));
   if (is_known && pod.has_read_only_root)
     tempo.file_systems.push_back({.path = "/", .access = FileSystem::Access::read_only});
-  add_mounts(pod, collect_container_items(container, installation, "extraVolumeMounts"),
+  add_mounts(pod, merge_value_lists_for_container(container, installation, "extraVolumeMounts"),
              tempo.file_systems);
   if (is_known && !is_after_records(*installation.label) && !asks_for_injection(values))
     tempo.mount_paths = all_mount_paths(tempo);
   for (const std::string_view key : probe_keys) {
-    const auto path = find_effective_path(key.substr(0, key.find('.')), container, values, release);
+    const auto path =
+        find_values_path_for_container(key.substr(0, key.find('.')), container, values, release);
     if (!path.empty())
       add_probe(values, path + std::string(key.substr(std::min(key.find('.'), key.size()))),
                 tempo.probes);
@@ -234,7 +235,7 @@ void describe_pod(const ChartContainer& container, const Installation& installat
 bool may_have_sidecar(const ChartContainer& container, const Installation& installation) {
   const Value& values = *installation.values;
   return !installation.is_complete || !items_at(values, "extraContainers").empty() ||
-         !collect_container_items(container, installation, "extraContainers").empty();
+         !merge_value_lists_for_container(container, installation, "extraContainers").empty();
 }
 
 std::vector<ProbedPort> probed_ports_of(const ChartContainer& container,
@@ -244,7 +245,7 @@ std::vector<ProbedPort> probed_ports_of(const ChartContainer& container,
   std::vector<ProbedPort> ports;
   for (const std::string_view key : {"readinessProbe", "livenessProbe"}) {
     const std::string shared = path_below("tempo", key);
-    std::string path = find_effective_path(key, container, values, release);
+    std::string path = find_values_path_for_container(key, container, values, release);
     if (path.empty()) path = shared;
     if (!release.reads(path) || has_any_path(values, {path + ".httpGet.host"})) continue;
     const std::string chart_default = std::to_string(default_port);

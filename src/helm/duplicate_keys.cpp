@@ -24,8 +24,8 @@ namespace {
 
 // Adds the path of each setting in `dropped` that is missing or different in `kept`. `kept` may be
 // null.
-void add_lost_paths(const Value& dropped, const Value* kept, const std::string& path,
-                    std::vector<std::string>& paths) {
+void collect_dropped_setting_paths(const Value& dropped, const Value* kept, const std::string& path,
+                                   std::vector<std::string>& paths) {
   if (dropped.kind != NodeKind::mapping) {
     if (!is_null(dropped) &&
         (kept == nullptr || yaml::write_as_go(dropped).text != yaml::write_as_go(*kept).text))
@@ -36,19 +36,20 @@ void add_lost_paths(const Value& dropped, const Value* kept, const std::string& 
   if (kept != nullptr)
     for (const Member& member : kept->members) kept_by_key[member.key] = &member.value;
   for (const Member& member : dropped.members)
-    add_lost_paths(member.value, kept_by_key[member.key], path_below(path, member.key), paths);
+    collect_dropped_setting_paths(member.value, kept_by_key[member.key],
+                                  path_below(path, member.key), paths);
 }
 
-std::vector<std::string> lost_paths(const Member& member, const yaml::LostEntry& lost) {
+std::vector<std::string> dropped_setting_paths(const Member& member, const yaml::LostEntry& lost) {
   std::vector<std::string> paths;
-  add_lost_paths(lost.value, &member.value, "", paths);
+  collect_dropped_setting_paths(lost.value, &member.value, "", paths);
   return paths;
 }
 
 // Builds the finding for an entry that Helm drops because its key is repeated. The message lists
 // the dropped keys but not their values, which may be credentials.
-Diagnostic diagnose_lost_entry(const Member& member, const yaml::LostEntry& lost,
-                               const Texts& texts) {
+Diagnostic diagnose_dropped_duplicate(const Member& member, const yaml::LostEntry& lost,
+                                      const Texts& texts) {
   const std::string key = in_quotes(member.key);
   if (lost.loss == yaml::Loss::merged)
     return diagnostic(code::values_lost_value, texts.place(lost.key, lost.value.text),
@@ -61,7 +62,7 @@ Diagnostic diagnose_lost_entry(const Member& member, const yaml::LostEntry& lost
                                                       : ": Helm drops the one above"),
                  "remove one of them");
   if (lost.loss == yaml::Loss::either || lost.value.kind != NodeKind::mapping) return finding;
-  if (const auto paths = lost_paths(member, lost); !paths.empty()) {
+  if (const auto paths = dropped_setting_paths(member, lost); !paths.empty()) {
     finding.message += ", and with it " + first_few(paths, 3);
     finding.hint = "merge the two blocks into one";
   }
@@ -93,8 +94,8 @@ struct DuplicateSearch {
     const bool has_roots = !roots.empty();
     if (has_roots && std::ranges::none_of(roots, overlaps_root)) return;
     for (const yaml::LostEntry& lost : member.lost) {
-      if (has_roots && lost_paths(member, lost).empty()) continue;
-      Diagnostic finding = diagnose_lost_entry(member, lost, texts);
+      if (has_roots && dropped_setting_paths(member, lost).empty()) continue;
+      Diagnostic finding = diagnose_dropped_duplicate(member, lost, texts);
       if (has_roots) finding.path = parent + member.key;
       findings.emplace(finding.position, finding);
     }

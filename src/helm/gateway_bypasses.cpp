@@ -58,7 +58,7 @@ bool disables_password_check(const DirectiveContext& context) {
          context.forwards;
 }
 
-bool is_unchecked_server(const DirectiveContext& context) {
+bool is_server_without_token_check(const DirectiveContext& context) {
   return context.directive.name() == "server" && context.forwards && !context.is_checked;
 }
 
@@ -78,7 +78,7 @@ constexpr auto bypass_patterns = std::to_array<BypassPattern>({
      "remove it, or write $request_tenants as its value"},
     {disables_password_check, Severity::error,
      "this line lets requests pass the gateway without the password of their token", "remove it"},
-    {is_unchecked_server, Severity::warning,
+    {is_server_without_token_check, Severity::warning,
      "this server forwards requests without the gateway's check of tokens",
      "if it leads to Tempo, move its locations to the end of serverSnippet"},
 });
@@ -89,7 +89,7 @@ class DirectiveIndex {
  public:
   explicit DirectiveIndex(const std::vector<Directive>& directives)
       : directives_(directives), facts_(directives.size()) {
-    for (std::size_t i = 0; i < directives.size(); ++i) record_facts(i);
+    for (std::size_t i = 0; i < directives.size(); ++i) record_directive_scope(i);
     for (std::size_t i = directives.size(); i-- > 0;)
       if (const auto block = directives[i].block; block && facts_[i].forwards)
         facts_[*block].forwards = true;
@@ -111,20 +111,20 @@ class DirectiveIndex {
   }
 
  private:
-  struct Facts {
+  struct DirectiveScope {
     std::optional<std::size_t> server;  // the index of the enclosing server
     bool is_for_every_request = false;  // the directive is not inside any `location`
     bool forwards = false;              // this directive, or one inside it, proxies requests
     std::size_t check_end = 0;          // for a server: the index after its token check
   };
 
-  void record_facts(std::size_t i) {
+  void record_directive_scope(std::size_t i) {
     const Directive& directive = directives_[i];
-    Facts& facts = facts_[i];
+    DirectiveScope& facts = facts_[i];
     facts.forwards = is_one_of(directive.name(), {"proxy_pass", "grpc_pass"});
     if (!directive.block) return;
     const std::string_view parent_name = directives_[*directive.block].name();
-    const Facts& outer = facts_[*directive.block];
+    const DirectiveScope& outer = facts_[*directive.block];
     facts.server = parent_name == "server" ? directive.block : outer.server;
     facts.is_for_every_request =
         parent_name == "server" || (parent_name == "if" && outer.is_for_every_request);
@@ -138,7 +138,7 @@ class DirectiveIndex {
   }
 
   const std::vector<Directive>& directives_;
-  std::vector<Facts> facts_;  // one for each directive
+  std::vector<DirectiveScope> facts_;  // one for each directive
   bool has_own_check_ = false;
 };
 

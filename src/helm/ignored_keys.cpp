@@ -78,7 +78,7 @@ void collect_ignored_keys(const Value& mapping, const std::string& parent,
 }
 
 // Removes the `grouping_levels` from a path. For example, "querier.config" becomes "querier".
-std::string strip_grouping_levels(std::string_view path) {
+std::string strip_generic_path_components(std::string_view path) {
   const std::string folded_path = folded(path);
   auto levels = names_in_path(folded_path);
   std::erase_if(levels, [](std::string_view name) { return is_one_of(name, grouping_levels); });
@@ -93,12 +93,12 @@ std::string strip_grouping_levels(std::string_view path) {
 std::optional<std::string> find_same_key_elsewhere(const IgnoredKey& key,
                                                    const ChartRelease& release) {
   const std::string name = folded(key.member->key);
-  const std::string owner = strip_grouping_levels(key.parent);
+  const std::string owner = strip_generic_path_components(key.parent);
   const bool is_pod_setting = owner.empty() && is_one_of(name, {"resources", "persistence"});
   std::optional<std::tuple<std::ptrdiff_t, std::size_t, std::string>> best;
   for (const auto& [parent, keys] : release.keys) {
     const auto same = std::ranges::find(keys, name, folded);
-    if (same == keys.end() || (strip_grouping_levels(parent) != owner &&
+    if (same == keys.end() || (strip_generic_path_components(parent) != owner &&
                                !(is_pod_setting && is_one_of(parent, {"ingester", "liveStore"}))))
       continue;
     const std::string path = path_below(parent, *same);
@@ -143,15 +143,15 @@ std::string suggest_key_for_config_field(const IgnoredKey& key, const ChartConte
   return intended_key;
 }
 
-MoveOutcome simulate_move(const Value& value, const std::string& new_key,
-                          const ChartContext& context) {
+MoveOutcome predict_outcome_of_moving_value(const Value& value, const std::string& new_key,
+                                            const ChartContext& context) {
   return predict_move_outcome(value, new_key, *context.values.release, context.has_field,
                               context.field_takes);
 }
 
 // Returns a hint for the first key at or below `key` that looks like a field of tempo.yaml, or ""
 // if there is none.
-std::string hint_for_config_field(const IgnoredKey& key, const ChartContext& context) {
+std::string hint_to_move_tempo_yaml_field(const IgnoredKey& key, const ChartContext& context) {
   const std::string path = key.path();
   // Suggest `traces`, because only those values also add the receiver's port to the distributor's
   // Service.
@@ -160,16 +160,17 @@ std::string hint_for_config_field(const IgnoredKey& key, const ChartContext& con
     return "turn each receiver on below '" + context.root + "traces', as with '" + context.root +
            "traces.otlp.grpc.enabled'";
   const std::string intended_key = suggest_key_for_config_field(key, context);
-  if (!intended_key.empty() && !simulate_move(key.member->value, intended_key, context).is_refused)
+  if (!intended_key.empty() &&
+      !predict_outcome_of_moving_value(key.member->value, intended_key, context).is_refused)
     return "move '" + context.root + path + "' to '" + context.root + intended_key + "'";
   for (const Member& child : key.member->value.members)
-    if (auto advice = hint_for_config_field({path, &child}, context); !advice.empty())
+    if (auto advice = hint_to_move_tempo_yaml_field({path, &child}, context); !advice.empty())
       return advice;
   return {};
 }
 
-std::optional<std::string> find_similar_tenants_key(const IgnoredKey& key,
-                                                    const ChartRelease& release) {
+std::optional<std::string> suggest_key_for_tenant_overrides(const IgnoredKey& key,
+                                                            const ChartRelease& release) {
   const std::string label = release.label();
   for (const ChartKey& row : chart_keys) {
     const std::string name = folded(row.key);
@@ -206,8 +207,8 @@ bool would_change_listen_port(const IgnoredKey& key, const ChartRelease& release
 // Returns advice to turn off Tempo's memory ballast, a large allocation at startup, or "" if none
 // is needed. It is needed if `value` moves to `tempo.resources` and has a memory limit that the
 // chart's default ballast would use up.
-std::string hint_about_ballast(const Value& value, std::string_view intended_key,
-                               const ChartContext& context) {
+std::string hint_to_disable_memory_ballast(const Value& value, std::string_view intended_key,
+                                           const ChartContext& context) {
   const auto limit = memory_limit_in_bytes(text_at(value, "limits.memory"));
   const bool has_default = context.values.release->reads(ballast_key) &&
                            find_path(*context.values.users, ballast_key) == nullptr;
@@ -224,11 +225,12 @@ std::optional<std::string> hint_to_move_value(const Value& value,
                                               const std::optional<std::string>& intended_key,
                                               const ChartContext& context) {
   if (!intended_key) return std::nullopt;
-  MoveOutcome outcome = simulate_move(value, *intended_key, context);
+  MoveOutcome outcome = predict_outcome_of_moving_value(value, *intended_key, context);
   if (outcome.is_refused) return std::nullopt;
   const std::string key = in_quotes(context.root + *intended_key);
   if (outcome.unknown_fields.empty())
-    return "did you mean " + key + '?' + hint_about_ballast(value, *intended_key, context);
+    return "did you mean " + key + '?' +
+           hint_to_disable_memory_ballast(value, *intended_key, context);
   for (std::string& field : outcome.unknown_fields) field = in_quotes(field);
   return "remove " + first_few(outcome.unknown_fields, 6) +
          ", which Tempo would refuse, and move the rest to " + key;
@@ -254,7 +256,7 @@ std::string hint_for_intended_key(const IgnoredKey& key, const ChartContext& con
     return *advice;
   if (const auto versions = describe_versions_reading_key(release, key.parent, key.member->key))
     return "only chart versions " + *versions + " read it";
-  if (auto advice = hint_for_config_field(key, context); !advice.empty()) return advice;
+  if (auto advice = hint_to_move_tempo_yaml_field(key, context); !advice.empty()) return advice;
   if (auto advice = hint_to_move_value(value, find_similar_sibling_key(key, release), context))
     return *advice;
   for (const Member& child : value.members) {
@@ -294,7 +296,8 @@ struct MisplacedValue {
   std::string user_key;
 
   // Omits the key's name if it is `mentioned_key`, which the message already contains.
-  [[nodiscard]] std::string describe_difference(std::string_view mentioned_key) const {
+  [[nodiscard]] std::string describe_written_and_effective_value(
+      std::string_view mentioned_key) const {
     return (user_key == mentioned_key ? "" : "in " + in_quotes(user_key) + ", ") + user_value +
            " is written, and " + effective_value + " applies";
   }
@@ -353,7 +356,7 @@ void add_effective_value_details(const IgnoredKey& key, const ChartContext& cont
     return value.user_value != value.effective_value;
   });
   if (differing != misplaced.end())
-    finding.message += ": " + differing->describe_difference(key.path());
+    finding.message += ": " + differing->describe_written_and_effective_value(key.path());
   if (const auto in_days = std::ranges::find_if(misplaced, must_be_written_in_hours);
       in_days != misplaced.end())
     finding.hint.insert(0, "write " + in_days->user_value + " in hours, as Tempo needs it; ");
@@ -412,8 +415,8 @@ bool has_effective_value(const std::string& path, const Value& expected,
 // Returns whether every setting under the ignored key is known to be in effect anyway, for example
 // because it equals the chart's default. `intended_key` is the key that the user meant; pass "" to
 // have it looked up.
-bool is_in_effect_anyway(const IgnoredKey& key, std::string intended_key,
-                         const ChartContext& context) {
+bool has_same_value_in_effect(const IgnoredKey& key, std::string intended_key,
+                              const ChartContext& context) {
   const Value& value = key.member->value;
   if (key.path() == "tempo.enabled") return is_true(&value);
   if (intended_key.empty()) intended_key = find_intended_key(key, context);
@@ -425,9 +428,9 @@ bool is_in_effect_anyway(const IgnoredKey& key, std::string intended_key,
     return intended_key.empty() ||
            has_effective_value(intended_key + ".enabled", *enabled, context);
   return std::ranges::all_of(value.members, [&](const Member& child) {
-    return is_in_effect_anyway({key.path(), &child},
-                               intended_key.empty() ? "" : path_below(intended_key, child.key),
-                               context);
+    return has_same_value_in_effect({key.path(), &child},
+                                    intended_key.empty() ? "" : path_below(intended_key, child.key),
+                                    context);
   });
 }
 
@@ -451,19 +454,19 @@ std::vector<IgnoredKey> ignored_keys(const ChartValues& values) {
   std::vector<IgnoredKey> keys;
   collect_ignored_keys(*values.users, "", *values.release, keys);
   if (keys.empty()) return keys;
-  const TemplateReads reads(*values.users);
+  const KeysReadByTemplates reads(*values.users);
   std::erase_if(keys, [&reads](const IgnoredKey& key) { return reads.may_read(key.path()); });
   return keys;
 }
 
-bool is_never_read(const IgnoredKey& key, const ChartRelease& release) {
+bool is_ignored_by_all_chart_versions(const IgnoredKey& key, const ChartRelease& release) {
   return !describe_versions_reading_key(release, key.parent, key.member->key) &&
          std::ranges::none_of(newest_releases(), [&](const SharedRelease& other) {
            return other->name == release.name && other->reads(key.path());
          });
 }
 
-bool is_unlikely_to_be_read_later(const IgnoredKey& key, const ChartRelease& release) {
+bool is_likely_ignored_by_future_charts(const IgnoredKey& key, const ChartRelease& release) {
   if (const auto versions = describe_versions_reading_key(release, key.parent, key.member->key))
     return versions->starts_with("before");
   // A later chart may give one component a key that only another has now, so a nested key proves
@@ -477,19 +480,19 @@ bool is_unlikely_to_be_read_later(const IgnoredKey& key, const ChartRelease& rel
 }
 
 Diagnostic diagnose_ignored_key(const IgnoredKey& key, const ChartContext& context) {
-  const auto tenants = find_similar_tenants_key(key, *context.values.release);
+  const auto tenants = suggest_key_for_tenant_overrides(key, *context.values.release);
   if (!tenants) {
     Diagnostic finding = make_ignored_key_finding(*key.member, key.path(), "",
                                                   hint_for_ignored_key(key, context), context);
-    // For a key that other chart versions read, check_lost_retention() reports the value that
-    // applies.
+    // For a key that other chart versions read, check_retention_under_obsolete_key() reports the
+    // value that applies.
     if (!describe_versions_reading_key(*context.values.release, key.parent, key.member->key))
       add_effective_value_details(key, context, finding);
     if (auto advice =
             hint_for_ignored_opt_out(key.parent, *key.member, context.values, context.root)) {
       finding.detail = Detail::ignored_opt_out;
       if (finding.edits.empty()) finding.hint = *std::move(advice);
-    } else if (!may_hold_credential(*key.member) && is_in_effect_anyway(key, "", context)) {
+    } else if (!may_hold_credential(*key.member) && has_same_value_in_effect(key, "", context)) {
       finding.impact = Impact::minor;
     }
     return finding;
@@ -505,11 +508,11 @@ std::vector<std::string> describe_effective_defaults(const IgnoredKey& key,
   std::vector<std::string> defaults;
   for (const MisplacedValue& value : find_misplaced_values(key, context))
     if (value.user_value != value.effective_value)
-      defaults.push_back(value.describe_difference(""));
+      defaults.push_back(value.describe_written_and_effective_value(""));
   return defaults;
 }
 
-std::optional<Diagnostic> check_lost_retention(const ChartContext& context) {
+std::optional<Diagnostic> check_retention_under_obsolete_key(const ChartContext& context) {
   const ChartValues& values = context.values;
   const Value effective_retention = values.at(new_retention_key);
   const auto is_set_by_user = [&](std::string_view path) {
@@ -536,7 +539,7 @@ std::optional<Diagnostic> check_lost_retention(const ChartContext& context) {
       context);
 }
 
-std::optional<Diagnostic> check_misplaced_tenants(const ChartContext& context) {
+std::optional<Diagnostic> check_tenants_under_obsolete_key(const ChartContext& context) {
   const ChartValues& values = context.values;
   for (const MovedKey& row : moved_keys) {
     const Value* old_value =

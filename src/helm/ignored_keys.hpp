@@ -28,11 +28,13 @@ struct IgnoredKey {
 [[nodiscard]] std::vector<IgnoredKey> ignored_keys(const ChartValues& values);
 
 // Returns whether the key is ignored by every known version of this chart.
-[[nodiscard]] bool is_never_read(const IgnoredKey& key, const ChartRelease& release);
+[[nodiscard]] bool is_ignored_by_all_chart_versions(const IgnoredKey& key,
+                                                    const ChartRelease& release);
 
 // For a key that `release` ignores, returns whether future chart versions will probably ignore it
 // too. That is assumed if the key was removed, is misplaced, or is a typo of a sibling key.
-[[nodiscard]] bool is_unlikely_to_be_read_later(const IgnoredKey& key, const ChartRelease& release);
+[[nodiscard]] bool is_likely_ignored_by_future_charts(const IgnoredKey& key,
+                                                      const ChartRelease& release);
 
 // The chart version and values being checked, and the other facts needed to report an ignored key.
 struct ChartContext {
@@ -56,10 +58,12 @@ struct ChartContext {
 // Returns a finding if the retention is set only under a key that the chart no longer reads, so
 // that the chart's default retention applies. Unlike ignored_keys(), this also looks below YAML
 // anchors.
-[[nodiscard]] std::optional<Diagnostic> check_lost_retention(const ChartContext& context);
+[[nodiscard]] std::optional<Diagnostic> check_retention_under_obsolete_key(
+    const ChartContext& context);
 
 // Returns a finding if the tenants' overrides are under a key from which this chart version no
 // longer reads them, such as `overrides` instead of `per_tenant_overrides`.
-[[nodiscard]] std::optional<Diagnostic> check_misplaced_tenants(const ChartContext& context);
+[[nodiscard]] std::optional<Diagnostic> check_tenants_under_obsolete_key(
+    const ChartContext& context);
 
 }  // namespace tempo_admission::helm

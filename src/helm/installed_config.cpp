@@ -66,11 +66,11 @@ constexpr std::array<Refusal, 3> refusals = {{
 }};
 
 // A block that older charts write into tempo.yaml, but that later Tempo releases have removed.
-struct DroppedBlock {
+struct RemovedConfigBlock {
   std::string_view name;
   std::string_view field;  // Tempo has the block if and only if it has this field
 };
-constexpr auto dropped_blocks = std::to_array<DroppedBlock>({
+constexpr auto dropped_blocks = std::to_array<RemovedConfigBlock>({
     {"compactor", "compactor.compaction.block_retention"},
     {"ingester", "ingester.max_block_duration"},
 });
@@ -134,12 +134,12 @@ class ConfigWriter {
     }
     Passage passage(texts_);
     Value config = chart_config(values, fields, passage);
-    if (is_after_records(file.chart)) add_new_fields(values, fields, config);
+    if (is_after_records(file.chart)) add_guessed_fields_for_unknown_keys(values, fields, config);
     if (Value part = values.at(structured_config_key);
         values.release->reads(structured_config_key) && !is_null(part) && passage.pass(part, ""))
       overlay(config, std::move(part), Nulls::replace);
     file.changes = passage.take_changes();
-    file.key_of = make_key_lookup(values, std::move(fields));
+    file.key_of = make_field_to_values_key_lookup(values, std::move(fields));
     if (custom_template.empty()) file.kind = TenantFile::Kind::config;
     write_text(config, file);
     return file;
@@ -175,8 +175,9 @@ class ConfigWriter {
   // Guesses the fields of a chart version that is newer than the built-in chart data. An unknown
   // values key is assumed to be copied into tempo.yaml like its sibling keys, provided that Tempo
   // has the field.
-  void add_new_fields(const ChartValues& values, std::span<const ChartField> fields,
-                      Value& config) const {
+  void add_guessed_fields_for_unknown_keys(const ChartValues& values,
+                                           std::span<const ChartField> fields,
+                                           Value& config) const {
     const auto parent_of = [](std::string_view path) { return path.substr(0, path.rfind('.')); };
     for (const IgnoredKey& key : ignored_keys(values)) {
       const auto sibling = std::ranges::find(fields, key.parent, [&](const ChartField& field) {
@@ -188,7 +189,7 @@ class ConfigWriter {
     }
   }
 
-  [[nodiscard]] std::function<ValuesKey(std::string_view)> make_key_lookup(
+  [[nodiscard]] std::function<ValuesKey(std::string_view)> make_field_to_values_key_lookup(
       const ChartValues& values, std::vector<ChartField> fields) const {
     return [values, fields = std::move(fields), root = installation_.root,
             &texts = texts_](std::string_view field) {
@@ -233,7 +234,8 @@ void add_config_files(const ConfigWriter& writer, const std::vector<ChartValues>
         values, template_release ? *template_release : *values.release, text));
 }
 
-std::optional<Diagnostic> find_chart_refusal(const ChartValues& values, Position position) {
+std::optional<Diagnostic> predict_chart_validation_error(const ChartValues& values,
+                                                         Position position) {
   for (const auto& [charts, conditions, message, hint] : refusals) {
     if (!is_in_range(values.release->label(), charts) ||
         !values.hold({conditions[0], conditions[1]}))
@@ -293,7 +295,7 @@ bool is_unpinned(const Installation& installation) {
   return installation.is_named && (!installation.label || installation.label->ends_with(or_later));
 }
 
-bool is_newer_than_records(const Installation& installation) {
+bool is_chart_newer_than_built_in_data(const Installation& installation) {
   return installation.label && is_after_records(*installation.label);
 }
 
@@ -306,9 +308,9 @@ void report_ignored_keys(const Installation& installation, const ChartValues& cu
                          const ChartContext& context, Diagnostics& findings) {
   const bool is_known = installation.label && is_recorded(*installation.label);
   const auto is_never_used = [&](const IgnoredKey& key) {
-    return (is_unpinned(installation) && is_never_read(key, *current.release)) ||
-           (is_newer_than_records(installation) &&
-            is_unlikely_to_be_read_later(key, *context.values.release));
+    return (is_unpinned(installation) && is_ignored_by_all_chart_versions(key, *current.release)) ||
+           (is_chart_newer_than_built_in_data(installation) &&
+            is_likely_ignored_by_future_charts(key, *context.values.release));
   };
   std::vector<IgnoredKey> keys = ignored_keys(context.values);
   std::erase_if(keys, [&](const IgnoredKey& key) {
@@ -316,7 +318,7 @@ void report_ignored_keys(const Installation& installation, const ChartValues& cu
                              std::ranges::count(installation.keys, key.member, &Found::member) > 0;
     return is_left_out && current.release->ignores(key.parent, key.member->key);
   });
-  if (auto other_chart = extract_keys_of_other_chart(keys, context))
+  if (auto other_chart = detect_values_for_wrong_chart(keys, context))
     findings.push_back(*std::move(other_chart));
   for (const IgnoredKey& key : keys) {
     findings.push_back(diagnose_ignored_key(key, context));
@@ -325,13 +327,17 @@ void report_ignored_keys(const Installation& installation, const ChartValues& cu
 }
 
 // Reports a retention or tenants that are under a key which the chart has since moved.
-void report_moved_settings(const Installation& installation, const ChartValues& current,
-                           const ChartContext& context, Diagnostics& findings) {
+void report_settings_under_obsolete_keys(const Installation& installation,
+                                         const ChartValues& current, const ChartContext& context,
+                                         Diagnostics& findings) {
   const bool is_known = installation.label && is_recorded(*installation.label);
-  if (is_known || is_newer_than_records(installation) || current.release->reads(old_retention_key))
-    if (auto lost = check_lost_retention(context)) findings.push_back(*std::move(lost));
+  if (is_known || is_chart_newer_than_built_in_data(installation) ||
+      current.release->reads(old_retention_key))
+    if (auto lost = check_retention_under_obsolete_key(context))
+      findings.push_back(*std::move(lost));
   if (!context.is_installed_release) return;
-  if (auto tenants = check_misplaced_tenants(context)) findings.push_back(*std::move(tenants));
+  if (auto tenants = check_tenants_under_obsolete_key(context))
+    findings.push_back(*std::move(tenants));
 }
 
 std::string chart_display_name(const Installation& installation, const ChartRelease& release,
@@ -378,7 +384,7 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
   const std::size_t first = result.configs.size();
   add_config_files(writer, is_upgrade ? std::vector{target} : releases, result);
   TenantFile& file = result.configs.back().back();
-  auto refusal = find_chart_refusal(target, file.position);
+  auto refusal = predict_chart_validation_error(target, file.position);
   if (is_upgrade) {
     for (PossibleConfigs& renderings : std::span(result.configs).subspan(first))
       renderings.back().tempo.of_chart = renderings.back().tempo.label =
@@ -403,7 +409,7 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
     if (auto outdated = check_outdated_template(context, tempo))
       file.changes.push_back(*std::move(outdated));
   report_ignored_keys(installation, current, context, file.changes);
-  report_moved_settings(installation, current, context, file.changes);
+  report_settings_under_obsolete_keys(installation, current, context, file.changes);
   if (!is_upgrade) report_unusable_values(installation, releases, texts, file.changes);
 }
 

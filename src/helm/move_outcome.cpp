@@ -12,7 +12,7 @@ namespace tempo_admission::helm {
 namespace {
 
 // Returns the path in tempo.yaml to which the chart copies this key, or "" if there is none.
-std::string find_target_field(const std::string& key, const ChartRelease& release) {
+std::string config_field_for_values_key(const std::string& key, const ChartRelease& release) {
   if (const std::string prefix = std::string(structured_config_key) + '.'; key.starts_with(prefix))
     return key.substr(prefix.size());
   for (const ChartField& field : release.fields) {
@@ -44,7 +44,7 @@ MoveOutcome predict_move_outcome(const Value& value, const std::string& new_key,
   };
   // Both charts pass `config` to Helm's `tpl`, which fails on anything but a string.
   if (new_key == "config") return works_if(value.members.empty() && value.items.empty());
-  const std::string field = find_target_field(new_key, release);
+  const std::string field = config_field_for_values_key(new_key, release);
   if (has_field(field, release.tempo))
     return works_if(is_null(value) || field_takes(field, value.kind, release.tempo));
   // Accept any field below `overrides`. Tenant limits have a legacy and a current format, and

@@ -36,7 +36,7 @@ const char* data_key_for_kind(TenantFile::Kind kind) {
   return kind == TenantFile::Kind::declared_tenants ? "tenants.yaml" : "tempo.yaml";
 }
 
-kube::PlannedObject make_release_object(const Release& release, const TenantFile& file) {
+kube::PlannedObject make_object_with_helm_labels(const Release& release, const TenantFile& file) {
   kube::PlannedObject object{.labels = {{"app.kubernetes.io/managed-by", "Helm"}},
                              .may_have_more_labels = !release.is_complete};
   object.key = data_key_for_kind(file.kind);
@@ -110,7 +110,7 @@ kube::PlannedObject object_in_tempo_chart(const Installation& installation,
   }
   const Value& values = *installation.values;
   const bool is_distributed = installation.chart != "tempo";
-  kube::PlannedObject object = make_release_object(*installation.release, file);
+  kube::PlannedObject object = make_object_with_helm_labels(*installation.release, file);
   add_labels_from_values(installation, object);
   // The name is unknown if values are missing. It is also unknown if the chart `tempo` is a
   // subchart, because it then names its objects after its alias in the umbrella chart.
@@ -123,8 +123,9 @@ kube::PlannedObject object_in_tempo_chart(const Installation& installation,
   return object;
 }
 
-kube::PlannedObject plan_tenants_chart_object(const Release& release, const TenantFile& file) {
-  kube::PlannedObject object = make_release_object(release, file);
+kube::PlannedObject predict_tenants_chart_config_map(const Release& release,
+                                                     const TenantFile& file) {
+  kube::PlannedObject object = make_object_with_helm_labels(release, file);
   if (file.kind == TenantFile::Kind::overrides) {
     if (is_literal(file.config_map)) object.name = file.config_map;
     object.labels.insert({{app_label, "tempo"}, {"app.kubernetes.io/component", "tenant-limits"}});

@@ -25,7 +25,7 @@ namespace tempo_admission::helm {
 
 // Returns the name and labels of the ConfigMap in which the tempo-tenants chart stores `file`,
 // which holds either the declared tenants or their overrides.
-[[nodiscard]] kube::PlannedObject plan_tenants_chart_object(const Release& release,
-                                                            const TenantFile& file);
+[[nodiscard]] kube::PlannedObject predict_tenants_chart_config_map(const Release& release,
+                                                                   const TenantFile& file);
 
 }  // namespace tempo_admission::helm

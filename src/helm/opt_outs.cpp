@@ -24,9 +24,9 @@ bool is_usage_reporting_key(const std::string& folded_key) {
 }
 
 // Returns whether the block, or any block below it, has `enabled: true`.
-bool has_enabled_switch(const Value& block) {
+bool contains_enabled_true(const Value& block) {
   return is_true(find_member(block, "enabled")) ||
-         std::ranges::any_of(block.members, has_enabled_switch, &Member::value);
+         std::ranges::any_of(block.members, contains_enabled_true, &Member::value);
 }
 
 // In the chart `tempo`, a receiver or protocol is on if the values list it. In tempo-distributed,
@@ -36,12 +36,12 @@ bool is_receiver_on(const Value& receiver, std::string_view folded_protocol,
   const bool is_on_if_listed = is_single_binary_chart(values);
   const auto is_on = [&](const Member& protocol) {
     return (folded_protocol.empty() || folded(protocol.key) == folded_protocol) &&
-           (is_on_if_listed || has_enabled_switch(protocol.value));
+           (is_on_if_listed || contains_enabled_true(protocol.value));
   };
   if (const Value* protocols = find_member(receiver, "protocols"))
     return std::ranges::any_of(protocols->members, is_on);
   if (!folded_protocol.empty()) return std::ranges::any_of(receiver.members, is_on);
-  return is_on_if_listed ? !is_null(receiver) : has_enabled_switch(receiver);
+  return is_on_if_listed ? !is_null(receiver) : contains_enabled_true(receiver);
 }
 
 // If the key refers to a receiver that is on, returns a hint on where to turn it off. The key is

@@ -45,15 +45,15 @@ Diagnostic make_wrong_chart_finding(std::span<const IgnoredKey> keys,
 
 }  // namespace
 
-std::optional<Diagnostic> extract_keys_of_other_chart(std::vector<IgnoredKey>& ignored,
-                                                      const ChartContext& context) {
+std::optional<Diagnostic> detect_values_for_wrong_chart(std::vector<IgnoredKey>& ignored,
+                                                        const ChartContext& context) {
   if (ignored.size() < min_keys_of_other_chart) return std::nullopt;
   const ChartRelease& release = *context.values.release;
   const std::string other_chart = release.name == "tempo" ? "tempo-distributed" : "tempo";
   // Count only keys that no version of the installed chart reads. A key from another version of it
   // gets its own finding, often with an edit for --fix.
   const auto belongs_to_other_chart = [&](const IgnoredKey& key) {
-    return is_never_read(key, release) &&
+    return is_ignored_by_all_chart_versions(key, release) &&
            std::ranges::any_of(newest_releases(), [&](const SharedRelease& candidate) {
              return candidate->name == other_chart && candidate->reads(key.path());
            });

@@ -40,14 +40,14 @@ constexpr auto volume_identity_fields = std::to_array<std::string_view>(
 
 // Like text_at(), but returns a string's current value rather than its source text, because a tool
 // may have substituted variables in it.
-std::string substituted_text_at(const Value& value, std::string_view path) {
+std::string current_scalar_text_at(const Value& value, std::string_view path) {
   const Value* found = find_path(value, path);
   return is_text(found) ? std::string(string_of(found)) : text_at(value, path);
 }
 
 // Concatenates all keys and scalars in order, for fingerprinting.
 std::string flatten_to_text(const Value& value) {
-  std::string text = substituted_text_at(value, "");
+  std::string text = current_scalar_text_at(value, "");
   for (const Member& member : value.members)
     text += member.key + '{' + flatten_to_text(member.value) + '}';
   return text;
@@ -55,14 +55,14 @@ std::string flatten_to_text(const Value& value) {
 
 // Stores in `variable` the object and key that a `configMapRef`, `secretRef`, `configMapKeyRef` or
 // `secretKeyRef` refers to. For any other source, such as `fieldRef`, only a hash is stored.
-void read_reference(const Value& source, const TextSubstitution& substitute,
-                    DeclaredVariable& variable) {
+void read_config_map_or_secret_ref(const Value& source, const TextSubstitution& substitute,
+                                   DeclaredVariable& variable) {
   for (const Member& member : source.members) {
     const bool is_secret = member.key.starts_with("secret");
     if (!is_secret && !member.key.starts_with("configMap")) continue;
     variable.object = (is_secret ? "Secret/" : "ConfigMap/") +
-                      substitute(substituted_text_at(member.value, "name"));
-    variable.key = substitute(substituted_text_at(member.value, "key"));
+                      substitute(current_scalar_text_at(member.value, "name"));
+    variable.key = substitute(current_scalar_text_at(member.value, "key"));
   }
   variable.fingerprint =
       fingerprint_of(variable.object.empty() ? substitute(flatten_to_text(source))
@@ -78,7 +78,7 @@ std::vector<std::string> variables_used_in(std::string_view value) {
   return names;
 }
 
-bool is_plain_word(std::string_view value) {
+bool is_short_word_without_yaml_syntax(std::string_view value) {
   constexpr std::size_t max_bytes = 128;
   const auto is_plain = [](char c) {
     return is_letter_or_digit(c) || std::string_view("-_./").find(c) != std::string_view::npos;
@@ -87,15 +87,15 @@ bool is_plain_word(std::string_view value) {
 }
 
 DeclaredVariable parse_env_item(const Value& item, const TextSubstitution& substitute) {
-  DeclaredVariable variable{.name = substitute(substituted_text_at(item, "name"))};
+  DeclaredVariable variable{.name = substitute(current_scalar_text_at(item, "name"))};
   if (const Value* source = find_member(item, "valueFrom"); is_true(source)) {
-    read_reference(*source, substitute, variable);
+    read_config_map_or_secret_ref(*source, substitute, variable);
     return variable;
   }
-  const std::string value = substitute(substituted_text_at(item, "value"));
+  const std::string value = substitute(current_scalar_text_at(item, "value"));
   variable.fingerprint = fingerprint_of(value);
   variable.uses = variables_used_in(value);
-  if (is_plain_word(value)) variable.literal = value;
+  if (is_short_word_without_yaml_syntax(value)) variable.literal = value;
   return variable;
 }
 
@@ -142,8 +142,8 @@ std::vector<DeclaredVariable> declared_variables(std::span<const Value> env_from
   std::vector<DeclaredVariable> declared;
   for (const Value& item : env_from) {
     declared.push_back(
-        {.is_env_from = true, .name = substitute(substituted_text_at(item, "prefix"))});
-    read_reference(item, substitute, declared.back());
+        {.is_env_from = true, .name = substitute(current_scalar_text_at(item, "prefix"))});
+    read_config_map_or_secret_ref(item, substitute, declared.back());
   }
   for (const Value& item : env) declared.push_back(parse_env_item(item, substitute));
   return declared;
@@ -165,7 +165,7 @@ void add_variables(std::span<const DeclaredVariable> declared, const ObjectDataL
 void add_probe(const Value& parent, const std::string& path, std::vector<Probe>& probes) {
   Probe probe{.key = path, .words = {}};
   for (const Value& word : items_at(parent, path + ".exec.command"))
-    probe.words.push_back(substituted_text_at(word, ""));
+    probe.words.push_back(current_scalar_text_at(word, ""));
   if (!probe.words.empty()) probes.push_back(std::move(probe));
 }
 
@@ -205,8 +205,8 @@ bool is_released_image(std::string_view repository, std::string_view tag) {
          (is_release || tag.empty() || tag == "latest");
 }
 
-FileSystem::Owner initial_claim_owner(std::string_view name, std::string_view fs_group,
-                                      std::span<const Value> init_containers) {
+FileSystem::Owner owner_of_new_persistent_volume(std::string_view name, std::string_view fs_group,
+                                                 std::span<const Value> init_containers) {
   for (const Value& container : init_containers)
     for (const Value& mount : items_at(container, "volumeMounts"))
       if (text_at(mount, "name") == name && text_at(mount, "readOnly") != "true")
@@ -218,13 +218,13 @@ std::string describe_persistent_volume(const Value& volume) {
   for (const Member& source : volume.members) {
     if (is_one_of(source.key, non_persistent_volume_keys) || is_null(source.value)) continue;
     if (source.key == "persistentVolumeClaim")
-      return "claim " + in_quotes(substituted_text_at(source.value, "claimName"));
+      return "claim " + in_quotes(current_scalar_text_at(source.value, "claimName"));
     std::vector<std::string> names;
     for (const std::string_view field : volume_identity_fields)
-      if (auto name = substituted_text_at(source.value, field); !name.empty())
+      if (auto name = current_scalar_text_at(source.value, field); !name.empty())
         names.push_back(std::move(name));
     return source.key + " volume " +
-           in_quotes(names.empty() ? substituted_text_at(volume, "name") : joined(names, ":"));
+           in_quotes(names.empty() ? current_scalar_text_at(volume, "name") : joined(names, ":"));
   }
   return {};
 }
@@ -233,9 +233,9 @@ std::string claim_of_template(std::string_view name, std::string_view stateful_s
   return "claim " + in_quotes(std::string(name) + '-' + std::string(stateful_set) + "-0");
 }
 
-std::string describe_mounted_part(std::string volume, const Value& mount) {
+std::string describe_volume_with_sub_path(std::string volume, const Value& mount) {
   const auto part =
-      substituted_text_at(mount, "subPath") + substituted_text_at(mount, "subPathExpr");
+      current_scalar_text_at(mount, "subPath") + current_scalar_text_at(mount, "subPathExpr");
   if (volume.empty() || part.empty()) return volume;
   return "directory " + in_quotes(part) + " of " + volume;
 }

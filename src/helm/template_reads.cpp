@@ -10,7 +10,7 @@ namespace tempo_admission::helm {
 
 // Records the path after each ".Values" in a template: "a.b." for ".Values.a.b", and "" if the
 // template uses all values.
-void TemplateReads::add(std::string_view text) {
+void KeysReadByTemplates::add(std::string_view text) {
   constexpr std::string_view start = ".Values";
   if (text.find("{{") == std::string_view::npos) return;
   for (auto at = text.find(start); at != std::string_view::npos; at = text.find(start)) {
@@ -22,13 +22,13 @@ void TemplateReads::add(std::string_view text) {
   }
 }
 
-void TemplateReads::add(const Value& value) {
+void KeysReadByTemplates::add(const Value& value) {
   add(string_of(&value));
   for (const Value& item : value.items) add(item);
   for (const Member& member : value.members) add(member.value);
 }
 
-bool TemplateReads::may_read(std::string_view key) const {
+bool KeysReadByTemplates::may_read(std::string_view key) const {
   const std::string path = std::string(key) + '.';
   const auto below = paths_.lower_bound(path);
   if (paths_.contains("") || (below != paths_.end() && below->starts_with(path))) return true;

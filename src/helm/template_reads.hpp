@@ -10,9 +10,9 @@
 
 namespace tempo_admission::helm {
 
-class TemplateReads {
+class KeysReadByTemplates {
  public:
-  explicit TemplateReads(const yaml::Value& values) { add(values); }
+  explicit KeysReadByTemplates(const yaml::Value& values) { add(values); }
 
   // Returns whether a template reads the key at this path, or a key above or below it.
   [[nodiscard]] bool may_read(std::string_view key) const;
@@ -25,7 +25,7 @@ class TemplateReads {
 };
 
 [[nodiscard]] inline bool is_read_by_template(const yaml::Value& values, std::string_view path) {
-  return TemplateReads(values).may_read(path);
+  return KeysReadByTemplates(values).may_read(path);
 }
 
 }  // namespace tempo_admission::helm

@@ -113,7 +113,7 @@ void expand_tenant_entry(Member entry, Value& values, TenantFile& file) {
 
 // Expands `tenantsByName` into the lists `tenants`, `access_policies` and `tokens`. Like the chart,
 // this refuses a null entry, which could mean either "use the defaults" or "remove the tenant".
-void expand_short_form(Value& values, const Texts& texts, TenantFile& file) {
+void expand_tenants_by_name(Value& values, const Texts& texts, TenantFile& file) {
   const auto expect_mapping = [&](const Value* value) {
     if (value == nullptr || value->kind == NodeKind::mapping) return true;
     file.changes.push_back(diagnostic(code::declared_wrong_type,
@@ -132,7 +132,7 @@ void expand_short_form(Value& values, const Texts& texts, TenantFile& file) {
 }
 
 // Renders tenants.yaml as templates/configmap.yaml does.
-TenantFile render_declaration(Value values, const Texts& texts) {
+TenantFile render_declared_tenants_file(Value values, const Texts& texts) {
   TenantFile file;
   file.kind = TenantFile::Kind::declared_tenants;
   file.backend = text_at(values, "backend");
@@ -143,7 +143,7 @@ TenantFile render_declaration(Value values, const Texts& texts) {
   Passage passage(texts);
   const bool can_be_written = passage.pass(values, "");
   file.changes = passage.take_changes();
-  expand_short_form(values, texts, file);
+  expand_tenants_by_name(values, texts, file);
   yaml::WrittenValue yaml_text = can_be_written ? yaml::write_as_go(values) : yaml::WrittenValue();
   file.origin = origin_of(yaml_text, texts);
   file.text = std::move(yaml_text.text);
@@ -181,7 +181,7 @@ class LimitsRenderer {
     }
   }
 
-  [[nodiscard]] std::size_t inherited_bytes() const {
+  [[nodiscard]] std::size_t total_bytes_of_copied_common_limits() const {
     return limits_by_tenant_.size() * yaml::write_as_go(common_.value).text.size();
   }
 
@@ -281,12 +281,12 @@ void add_limits(const Value& values, const Settings& settings, const Release& re
                 const std::string& path, const Texts& texts, TenantFiles& result) {
   LimitsRenderer renderer(values, settings, texts);
   if (const Member* common = member_at(values, "limits.common");
-      common != nullptr && renderer.inherited_bytes() > max_inherited_bytes)
+      common != nullptr && renderer.total_bytes_of_copied_common_limits() > max_inherited_bytes)
     return result.unread.push_back(
         {path, texts.place(*common), "is too large to repeat for every tenant; shorten it"});
   TenantFile file = std::move(renderer).render();
   file.path = path;
-  file.object = plan_tenants_chart_object(release, file);
+  file.object = predict_tenants_chart_config_map(release, file);
   for (const Member& annotation : members_at(values, "limits.annotations"))
     file.object.annotations[annotation.key] = text_at(annotation.value, "");
   if (file.config_map.empty() && file.is_empty && file.changes.empty()) return;
@@ -315,9 +315,9 @@ void add_files_of_tenants_chart(const ReleaseValues& values, const Settings& set
   // overlay declares them.
   const bool may_lack_lists = !values.release.is_complete;
   if ((may_lack_lists || settings.is_search) && !declares_something(*chart_values)) return;
-  TenantFile file = render_declaration(*chart_values, texts);
+  TenantFile file = render_declared_tenants_file(*chart_values, texts);
   file.path = values.root + (subchart_key.empty() ? "tenants" : subchart_key);
-  file.object = plan_tenants_chart_object(values.release, file);
+  file.object = predict_tenants_chart_config_map(values.release, file);
   if (may_lack_lists && items_at(*chart_values, "tenants").empty() &&
       !has_short_form(*chart_values))
     result.unread.push_back(

@@ -87,7 +87,7 @@ class NginxConfig {
   [[nodiscard]] const std::string& text() const { return text_; }
   // If the user's custom `gateway.nginxConfig.file` omits `httpSnippet` or `serverSnippet`, returns
   // that key. Otherwise returns null.
-  [[nodiscard]] const yaml::Member* file_missing_snippet() const {
+  [[nodiscard]] const yaml::Member* find_template_omitting_snippet() const {
     return printed_.size() < snippets.size() ? file_ : nullptr;
   }
 
@@ -143,10 +143,10 @@ const yaml::Member& first_existing_member(const yaml::Value& values,
   return *member_at(values, *std::ranges::find_if(paths, exists));
 }
 
-Diagnostic locate_missing_rule(Diagnostic missing, const NginxConfig& config,
-                               const Installation& installation, const Texts& texts) {
+Diagnostic locate_missing_rule_in_values(Diagnostic missing, const NginxConfig& config,
+                                         const Installation& installation, const Texts& texts) {
   const yaml::Value& values = *installation.values;
-  const yaml::Member* cause = config.file_missing_snippet();
+  const yaml::Member* cause = config.find_template_omitting_snippet();
   if (cause != nullptr)
     missing.hint =
         "include httpSnippet and serverSnippet in 'file', as the chart's default for 'file' does";
@@ -208,7 +208,7 @@ std::optional<TenantFile> check_gateway_values(const Installation& installation,
       values, {"config", "useExternalConfig", "multitenancyEnabled", "gateway"}));
   if (auto missing = check_required_rules(config.text())) {
     gateway.changes.push_back(
-        locate_missing_rule(*std::move(missing), config, installation, texts));
+        locate_missing_rule_in_values(*std::move(missing), config, installation, texts));
     return gateway;
   }
   for (Bypass& bypass : find_gateway_bypasses(config.text())) {

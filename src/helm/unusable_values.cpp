@@ -21,7 +21,7 @@ namespace {
 
 // Returns whether all blocks that enclose `shape.path` are enabled. The chart's templates read the
 // value only in that case.
-bool are_blocks_enabled(const Value& user_values, const ChartShape& shape) {
+bool are_enclosing_blocks_enabled(const Value& user_values, const RequiredValueType& shape) {
   const auto off_by_default = split(shape.required_switches, ' ');
   const std::string_view path = shape.path;
   for (auto dot = path.find('.'); dot != std::string_view::npos; dot = path.find('.', dot + 1)) {
@@ -39,18 +39,20 @@ const Member* find_inherited_global(const Installation& installation, std::strin
   return member_at(*installation.outer_global, path.substr(global.size()));
 }
 
-bool has_wrong_shape(const Member* member, const Value& user_values, const ChartShape& shape) {
+bool has_wrong_value_type(const Member* member, const Value& user_values,
+                          const RequiredValueType& shape) {
   if (member == nullptr || is_null(member->value)) return false;
   const Value* value = &member->value;
   const bool may_be_substituted = string_of(value).find_first_of("${") != std::string_view::npos;
   const bool may_be_yaml = string_of(value).find_first_of(":[\n") != std::string_view::npos;
   const bool is_tolerated = shape.may_be_empty && (!is_true(value) || may_be_yaml);
   const bool fits = value->kind == (shape.is_list ? NodeKind::sequence : NodeKind::mapping);
-  return !fits && !may_be_substituted && !is_tolerated && are_blocks_enabled(user_values, shape);
+  return !fits && !may_be_substituted && !is_tolerated &&
+         are_enclosing_blocks_enabled(user_values, shape);
 }
 
-std::string hint_for_shape(const ChartShape& shape, const Value& value,
-                           const ChartRelease& release) {
+std::string hint_for_required_type(const RequiredValueType& shape, const Value& value,
+                                   const ChartRelease& release) {
   if (shape.is_list) return "write each item after a '- '";
   if (!release.keys.contains(shape.path)) return "write each entry as 'KEY: VALUE'";
   const std::string text = text_at(value, "");
@@ -61,8 +63,9 @@ std::string hint_for_shape(const ChartShape& shape, const Value& value,
              : "write its keys below it, such as " + first_few(release.keys.at(shape.path), 3);
 }
 
-void report_wrong_shapes(const Installation& installation, std::span<const ChartValues> releases,
-                         const Texts& texts, Diagnostics& findings) {
+void report_wrong_value_types(const Installation& installation,
+                              std::span<const ChartValues> releases, const Texts& texts,
+                              Diagnostics& findings) {
   const Value& user_values = *installation.values;
   // Use the newest chart version for which the required types are known. They are unknown for
   // versions that the built-in chart data has only from users' reports.
@@ -74,27 +77,28 @@ void report_wrong_shapes(const Installation& installation, std::span<const Chart
   // may be the only one that reads the key.
   const bool is_certain = (!installation.label || is_recorded(*installation.label)) &&
                           !has_any_path(user_values, {"config", "useExternalConfig"});
-  for (const ChartShape& shape : recorded->release->shapes) {
+  for (const RequiredValueType& shape : recorded->release->shapes) {
     const Member* inherited = find_inherited_global(installation, shape.path);
     const Member* local = member_at(user_values, shape.path);
     const Member* member = inherited != nullptr ? inherited : local;
-    if (!has_wrong_shape(member, user_values, shape)) continue;
+    if (!has_wrong_value_type(member, user_values, shape)) continue;
     const std::string path = (member == local ? installation.root : "") + std::string(shape.path);
     findings.push_back(diagnostic(
         code::values_not_rendered, texts.place(*member),
         "Helm fails: " + in_quotes(path) + " must be a " + (shape.is_list ? "list" : "mapping"),
-        hint_for_shape(shape, member->value, *recorded->release), path));
+        hint_for_required_type(shape, member->value, *recorded->release), path));
     const bool holds_for_all =
         std::all_of(recorded, releases.rend(), [&](const ChartValues& candidate) {
-          return std::ranges::count(candidate.release->shapes, shape.path, &ChartShape::path) > 0;
+          return std::ranges::count(candidate.release->shapes, shape.path,
+                                    &RequiredValueType::path) > 0;
         });
     if (!is_certain || !holds_for_all) lower_to_warning(findings.back());
   }
 }
 
 // The chart `tempo` renders `extraArgs` as "-KEY=VALUE". For a list, KEY is the item's index.
-void report_extra_args_list(const Installation& installation, const Texts& texts,
-                            Diagnostics& findings) {
+void report_extra_args_written_as_list(const Installation& installation, const Texts& texts,
+                                       Diagnostics& findings) {
   const Member* flags = member_at(*installation.values, "tempo.extraArgs");
   if (flags == nullptr || flags->value.items.empty()) return;
   const std::string path = installation.root + "tempo.extraArgs";
@@ -104,8 +108,9 @@ void report_extra_args_list(const Installation& installation, const Texts& texts
       "write a mapping without the dashes, such as {config.expand-env: true}", path));
 }
 
-void report_skipped_defaults(const Installation& installation, const ChartValues& values,
-                             const Texts& texts, Diagnostics& findings) {
+void report_components_ignoring_defaults(const Installation& installation,
+                                         const ChartValues& values, const Texts& texts,
+                                         Diagnostics& findings) {
   const auto& containers = values.release->containers;
   if (std::ranges::none_of(containers, &ChartContainer::takes_defaults)) return;
   std::vector<std::string_view> keys;
@@ -114,11 +119,12 @@ void report_skipped_defaults(const Installation& installation, const ChartValues
     if (container.takes_defaults() || !values.hold(container.conditions)) continue;
     for (const std::string_view key :
          {"extraEnv", "extraEnvFrom", "extraVolumes", "extraVolumeMounts"}) {
-      if (!values.hold(
-              {path_below("defaults", key), '!' + path_below(container.values_key(), key)}))
+      if (!values.hold({path_below("defaults", key),
+                        '!' + path_below(container.top_level_values_key(), key)}))
         continue;
       if (!is_one_of(key, keys)) keys.push_back(key);
-      if (!is_one_of(container.values_key(), blocks)) blocks.push_back(container.values_key());
+      if (!is_one_of(container.top_level_values_key(), blocks))
+        blocks.push_back(container.top_level_values_key());
     }
   }
   if (keys.empty()) return;
@@ -134,10 +140,11 @@ void report_skipped_defaults(const Installation& installation, const ChartValues
 void report_unusable_values(const Installation& installation, std::span<const ChartValues> releases,
                             const Texts& texts, Diagnostics& findings) {
   if (!installation.label && !installation.is_named) return;
-  report_wrong_shapes(installation, releases, texts, findings);
+  report_wrong_value_types(installation, releases, texts, findings);
   if (releases.back().release->name == "tempo")
-    report_extra_args_list(installation, texts, findings);
-  if (installation.label) report_skipped_defaults(installation, releases.back(), texts, findings);
+    report_extra_args_written_as_list(installation, texts, findings);
+  if (installation.label)
+    report_components_ignoring_defaults(installation, releases.back(), texts, findings);
 }
 
 }  // namespace tempo_admission::helm

@@ -30,7 +30,7 @@ OwnerIdentity identity_of(JsonValue owner) {
 
 }  // namespace
 
-bool gains_owner(const AdmissionRequest& request) {
+bool adds_owner_reference(const AdmissionRequest& request) {
   if (request.operation != Operation::update) return false;
   const auto owners = owners_of(request.object);
   if (!owners.is(JsonType::array)) return false;
@@ -49,14 +49,14 @@ bool only_serves_deletion(const AdmissionRequest& request) {
   const JsonValue before = request.old_object.metadata();
   const JsonValue after = request.object.metadata();
   const auto has_changed = [&](std::string_view list) {
-    return !have_same_sequence(before[list], after[list]);
+    return !have_same_elements_in_order(before[list], after[list]);
   };
   return (has_changed("finalizers") || has_changed("ownerReferences")) &&
          have_same_members(
              before, after,
              {"finalizers", "ownerReferences", "managedFields", "resourceVersion", "generation"}) &&
          have_same_members(request.old_object.json(), request.object.json(), {"metadata"}) &&
-         !gains_owner(request);
+         !adds_owner_reference(request);
 }
 
 }  // namespace tempo_admission::kube

@@ -12,7 +12,7 @@ namespace tempo_admission::kube {
 bool are_equal(JsonValue left, JsonValue right) {
   if (left.type() != right.type()) return false;
   if (left.is(JsonType::object)) return have_same_members(left, right);
-  if (left.is(JsonType::array)) return have_same_sequence(left, right);
+  if (left.is(JsonType::array)) return have_same_elements_in_order(left, right);
   return left.string() == right.string() && left.boolean() == right.boolean() &&
          left.integer() == right.integer() && left.number() == right.number();
 }
@@ -21,7 +21,7 @@ bool have_same_members(JsonValue left, JsonValue right,
                        std::initializer_list<std::string_view> ignored) {
   constexpr std::size_t max_unordered = 24;  // Looking up a key takes linear time.
   if (left.size_hint() > max_unordered || right.size_hint() > max_unordered)
-    return have_same_sequence(left, right);
+    return have_same_elements_in_order(left, right);
   if (duplicate_key(left)) return false;
   std::size_t unmatched = 0;
   for (const auto& [key, value] : right)
@@ -34,7 +34,7 @@ bool have_same_members(JsonValue left, JsonValue right,
   return unmatched == 0;
 }
 
-bool have_same_sequence(JsonValue left, JsonValue right) {
+bool have_same_elements_in_order(JsonValue left, JsonValue right) {
   auto next = right.begin();
   for (const auto& [key, value] : left) {
     if (next == right.end() || (*next).key != key || !are_equal(value, (*next).value)) return false;

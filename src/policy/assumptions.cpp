@@ -55,7 +55,7 @@ bool requires_wildcard_tenant(const Policy& policy) {
   });
 }
 
-std::vector<std::string> list_primary_data_keys(const Policy& policy, TextFormat format) {
+std::vector<std::string> list_expected_config_map_keys(const Policy& policy, TextFormat format) {
   std::vector<std::string> keys;
   for (const TextRule& rule : policy.model().texts)
     if (rule.format == format && rule.mode != Mode::off && !rule.keys.empty())
@@ -63,8 +63,8 @@ std::vector<std::string> list_primary_data_keys(const Policy& policy, TextFormat
   return keys;
 }
 
-std::vector<std::string> list_present_data_keys(const Policy& policy, TextFormat format,
-                                                const kube::Object& config_map) {
+std::vector<std::string> list_expected_keys_in_config_map(const Policy& policy, TextFormat format,
+                                                          const kube::Object& config_map) {
   const auto is_present = [&](const std::string& key) { return config_map.data().contains(key); };
   std::vector<std::string> keys;
   for (const TextRule& rule : policy.model().texts) {

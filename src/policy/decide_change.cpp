@@ -34,15 +34,15 @@ namespace {
 // Adjusts the new state of an installation that moves to another namespace. PersistentVolumeClaims
 // do not move, so a claim of the same name is a different volume. The data of an object store that
 // the chart bundles with Tempo (MinIO) does not move either.
-void apply_namespace_move(RetentionAndStorage& state) {
+void mark_storage_as_left_in_old_namespace(RetentionAndStorage& state) {
   if (!state.volume.text.empty()) state.volume.text += " in another namespace";
   state.bundled_store.clear();
 }
 
 // Marks the causes about tenants that the change adds. Such a tenant had no overrides and could not
 // send spans, so it probably has no traces to lose.
-void mark_new_tenant_causes(const Change& change, const RetentionAndStorage& old_state,
-                            std::vector<LossCause>& causes) {
+void mark_loss_causes_of_new_tenants(const Change& change, const RetentionAndStorage& old_state,
+                                     std::vector<LossCause>& causes) {
   const auto had_overrides = [&](std::string_view tenant) {
     return old_state.find_tenant_block(tenant) != nullptr;
   };
@@ -52,16 +52,16 @@ void mark_new_tenant_causes(const Change& change, const RetentionAndStorage& old
 }
 
 // Compares the retention and storage of the two setups. The causes point into both states.
-std::vector<LossCause> find_causes_of_change(const Change& change, const ParsedSetup& before,
-                                             const ParsedSetup& after,
-                                             const RetentionAndStorage& old_state,
-                                             const RetentionAndStorage& new_state) {
+std::vector<LossCause> find_loss_causes_in_change(const Change& change, const ParsedSetup& before,
+                                                  const ParsedSetup& after,
+                                                  const RetentionAndStorage& old_state,
+                                                  const RetentionAndStorage& new_state) {
   // Report no loss if the change makes a file unreadable: that is an error of its own, and running
   // pods keep their old settings. If a file was unreadable already, compare anyway, to find losses
   // in the other file.
-  if (after.is_less_readable_than(before)) return {};
+  if (after.has_file_become_unreadable_since(before)) return {};
   std::vector<LossCause> causes = find_loss_causes(old_state, new_state, change.namespace_name);
-  mark_new_tenant_causes(change, old_state, causes);
+  mark_loss_causes_of_new_tenants(change, old_state, causes);
   return causes;
 }
 
@@ -70,11 +70,13 @@ std::vector<LossCause> find_causes_of_change(const Change& change, const ParsedS
 //
 // If the policy refuses losses, they stay certain, because this is the last chance to refuse. The
 // later fix will be compared with the invalid file, and will show no loss.
-void downgrade_if_files_are_refused(const Change& change, const Model& model,
-                                    const ParsedSetup& after, std::vector<LossCause>& causes) {
+void make_losses_uncertain_if_tempo_rejects_files(const Change& change, const Model& model,
+                                                  const ParsedSetup& after,
+                                                  std::vector<LossCause>& causes) {
   // The preview of a Tempo upgrade assumes that the user will repair the files for the new version.
   if (change.is_upgrade) return;
-  if (!causes.empty() && after.is_refused()) downgrade_if_losses_only_warn(causes, model);
+  if (!causes.empty() && after.is_refused())
+    mark_uncertain_unless_policy_refuses_losses(causes, model);
 }
 
 // Returns whether the change breaks a file, and the calling command does not report such errors.
@@ -87,7 +89,7 @@ bool has_unreported_file_errors(const Change& change, const ParsedSetup& before,
 // Returns a possible loss for a change that breaks one of Tempo's files. Its hint advises checking
 // the tenants' retentions by hand. The kind `unseen_overrides` selects that hint, so it is used
 // even if the broken file is tempo.yaml.
-LossCause make_broken_files_cause() {
+LossCause make_loss_cause_for_broken_files() {
   static const Setting unknown_setting{.missing = std::string(unloadable_file_reason)};
   return cause_for_unknown_setting(LossCause::Kind::unseen_overrides, unknown_setting);
 }
@@ -104,8 +106,8 @@ class ComparisonWithoutEnv {
   ComparisonWithoutEnv(const Change& change, const ParsedSetup& before, const ParsedSetup& after)
       : old_setup_(without_variables(change.before)),
         new_setup_(without_variables(change.after)),
-        old_state_(before.state_with_containers_of(old_setup_)),
-        new_state_(after.state_with_containers_of(new_setup_)) {}
+        old_state_(before.retention_and_storage_for_containers(old_setup_)),
+        new_state_(after.retention_and_storage_for_containers(new_setup_)) {}
 
   // Adds the possible losses that involve a variable to `causes`. Each replaces any uncertain cause
   // about the same setting. The added causes point into this object.
@@ -147,8 +149,8 @@ bool has_literal_env_values(const Change& change) {
          std::ranges::any_of(change.after.containers, has_literal_values);
 }
 
-void lower_to_warn_if_exempt(const Policy& policy, std::string_view namespace_name,
-                             std::vector<Loss>& losses) {
+void lower_losses_to_warn_in_exempt_namespace(const Policy& policy, std::string_view namespace_name,
+                                              std::vector<Loss>& losses) {
   if (namespace_name.empty() || !exempts_namespace(policy, namespace_name)) return;
   for (Loss& loss : losses) loss.finding.mode = under_ceiling(loss.finding.mode, Mode::warn);
 }
@@ -163,7 +165,7 @@ void redact_loss(Loss& loss) {
 // Returns whether an uncertain change of a retention probably does not shorten it. An uncertain
 // retention may still have a likely length, such as a chart's default of 48h. Both the old and the
 // new retention must have such a length.
-bool likely_keeps_retention(const LossCause& cause) {
+bool retention_is_probably_not_shortened(const LossCause& cause) {
   if (cause.kind != LossCause::Kind::retention) return false;
   // `number` is the likely length, or 0 without one. `text` is set if the retention is a
   // ${VARIABLE}.
@@ -193,18 +195,18 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
 
   const RetentionAndStorage old_state = before.retention_and_storage();
   RetentionAndStorage new_state = after.retention_and_storage();
-  if (change.changes_namespace) apply_namespace_move(new_state);
+  if (change.changes_namespace) mark_storage_as_left_in_old_namespace(new_state);
   std::vector<LossCause> causes =
-      find_causes_of_change(change, before, after, old_state, new_state);
+      find_loss_causes_in_change(change, before, after, old_state, new_state);
   std::optional<ComparisonWithoutEnv> without_env;  // This must outlive the use of `causes`.
   if (has_literal_env_values(change) && !after.is_unreadable())
     without_env.emplace(change, before, after).add_to(causes);
-  downgrade_if_files_are_refused(change, model, after, causes);
+  make_losses_uncertain_if_tempo_rejects_files(change, model, after, causes);
   if (causes.empty() && has_unreported_file_errors(change, before, after))
-    causes.push_back(make_broken_files_cause());
+    causes.push_back(make_loss_cause_for_broken_files());
 
   std::vector<Loss> losses = build_loss_findings(model, context, std::move(causes));
-  lower_to_warn_if_exempt(policy, change.namespace_name, losses);
+  lower_losses_to_warn_in_exempt_namespace(policy, change.namespace_name, losses);
   for (Loss& loss : losses) {
     // `text` is the file that the finding's position refers to.
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);
@@ -215,9 +217,10 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
 
 // The finding has the code change/not-known. It is for a change that cannot be compared at all,
 // such as an upgrade to an unknown chart.
-std::optional<Loss> make_uncertain_loss(const Policy& policy, std::string_view namespace_name,
-                                        std::optional<std::chrono::sys_seconds> now,
-                                        std::string message, std::string hint) {
+std::optional<Loss> make_possible_loss_finding(const Policy& policy,
+                                               std::string_view namespace_name,
+                                               std::optional<std::chrono::sys_seconds> now,
+                                               std::string message, std::string hint) {
   const Model& model = in_namespace(policy, namespace_name).model();
   if (model.loss_mode == Mode::off) return std::nullopt;
   // A synthetic cause is passed through build_loss_findings(), so that the user can confirm this
@@ -254,7 +257,7 @@ bool may_lose_traces(const Policy& policy, const Change& change) {
     if (cause.is_certain()) return true;
     // Ignore an uncertain loss if Tempo rejects the old files, because it never ran with them.
     if (before.is_refused()) return false;
-    return !likely_keeps_retention(cause);
+    return !retention_is_probably_not_shortened(cause);
   };
   return std::ranges::any_of(find_loss_causes(old_state, new_state), is_possible_loss);
 }

@@ -131,7 +131,7 @@ std::vector<std::pair<std::string_view, Result<Suppression>>> parse_confirmation
   return entries;
 }
 
-std::string make_entry_key(std::string_view entry) {
+std::string make_confirmation_data_key(std::string_view entry) {
   return "loss-" + crypto::sha256_hex(entry).substr(0, 8);
 }
 
@@ -181,9 +181,10 @@ std::string build_confirmation_command(std::string_view namespace_name,
   ShellCommand create_command{"kubectl", "-n", namespace_name};
   create_command.add({"create", "configmap", confirmations_config_map});
   for (const std::string& entry : entries)
-    create_command.add_assignment("--from-literal=" + make_entry_key(entry), entry);
+    create_command.add_assignment("--from-literal=" + make_confirmation_data_key(entry), entry);
   ShellCommand apply_command{"kubectl", "apply", "--server-side", "-f", "-"};
-  apply_command.add_assignment("--field-manager", make_entry_key(create_command.text()));
+  apply_command.add_assignment("--field-manager",
+                               make_confirmation_data_key(create_command.text()));
   return create_command.with({"--dry-run=client", "-o", "yaml"}).text() + " | " +
          apply_command.text();
 }

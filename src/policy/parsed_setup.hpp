@@ -68,7 +68,7 @@ class ParsedSetup {
   }
 
   // Returns whether a file that was readable in `before` is unreadable now.
-  [[nodiscard]] bool is_less_readable_than(const ParsedSetup& before) const {
+  [[nodiscard]] bool has_file_become_unreadable_since(const ParsedSetup& before) const {
     return (has_unreadable_config_ && !before.has_unreadable_config_) ||
            (has_unreadable_overrides() && !before.has_unreadable_overrides());
   }
@@ -77,7 +77,7 @@ class ParsedSetup {
   // times as much as decoding it, so the constructor has left the validation to this function.
   [[nodiscard]] bool is_refused() const {
     const auto is_refused_text = [this](const Text* text) {
-      return all_versions_refuse(*text, other_versions_);
+      return all_tempo_versions_reject(*text, other_versions_);
     };
     return has_refused_config_ || (overrides_ && overrides_->tempo_accepts == false) ||
            std::ranges::any_of(configs_to_validate_, is_refused_text);
@@ -87,11 +87,11 @@ class ParsedSetup {
 
   // Returns whether the setup runs a component that deletes traces after their retention.
   [[nodiscard]] bool deletes_traces() const {
-    return runs_any_of(tempo::module::compactor | tempo::module::backend_worker);
+    return runs_any_module_of(tempo::module::compactor | tempo::module::backend_worker);
   }
 
   // Returns whether the setup runs any of these components.
-  [[nodiscard]] bool runs_any_of(tempo::Modules modules) const {
+  [[nodiscard]] bool runs_any_module_of(tempo::Modules modules) const {
     return effective_config({.version = parsed_as_version_, .layers = config_layers_}, setup_)
         .runs(modules);
   }
@@ -100,12 +100,12 @@ class ParsedSetup {
   [[nodiscard]] const tempo::OverridesJudgement* overrides() const { return overrides_.get(); }
 
   [[nodiscard]] RetentionAndStorage retention_and_storage() const {
-    return state_with_containers_of(setup_);
+    return retention_and_storage_for_containers(setup_);
   }
 
   // Returns the retention and storage that result from these files and the containers of `setup`,
   // whose flags and variables may differ. The result borrows from this object and from `setup`.
-  [[nodiscard]] RetentionAndStorage state_with_containers_of(const Setup& setup) const {
+  [[nodiscard]] RetentionAndStorage retention_and_storage_for_containers(const Setup& setup) const {
     tempo::ConfigSources files{.version = parsed_as_version_, .layers = config_layers_};
     if (overrides_ && is_readable(*overrides_)) files.overrides = &*overrides_;
     // The user sees this reason when a setting is unknown.
@@ -133,8 +133,8 @@ class ParsedSetup {
   // Decodes and validates a tempo.yaml. Returns whether the assumed version and all
   // `other_versions` refuse it. No diagnostics are requested, because formatting them is most of
   // the work.
-  [[nodiscard]] bool all_versions_refuse(const Text& text,
-                                         const std::vector<tempo::Version>& other_versions) const {
+  [[nodiscard]] bool all_tempo_versions_reject(
+      const Text& text, const std::vector<tempo::Version>& other_versions) const {
     tempo::ConfigSettings settings = settings_.at(&text);
     settings.max_diagnostics = 0;
     return tempo::judge_config_of_any(text.bytes, settings, other_versions).tempo_accepts == false;
@@ -144,7 +144,7 @@ class ParsedSetup {
   // prove that: it is also false for an empty file, and for a file whose structure depends on an
   // unknown ${NAME}.
   [[nodiscard]] bool fails_to_decode(const Text& text) {
-    return !parsed_contents(text).is_decoded && all_versions_refuse(text, other_versions_);
+    return !parsed_contents(text).is_decoded && all_tempo_versions_reject(text, other_versions_);
   }
 
   // Returns the files to read as tempo.yaml. That is usually one whole file. If only fragments of
@@ -157,11 +157,13 @@ class ParsedSetup {
     if (whole_files.empty()) return parts;
     // Helm values for an unknown version of the chart give several whole files: one for each
     // possible version, with the oldest first.
-    return {whole_files.size() == 1 ? whole_files.front() : find_newest_suitable(whole_files)};
+    return {whole_files.size() == 1 ? whole_files.front()
+                                    : find_newest_config_for_tempo_version(whole_files)};
   }
 
   // Returns the newest file whose fields suit this version of Tempo, or else the newest of all.
-  [[nodiscard]] const Text* find_newest_suitable(const std::vector<const Text*>& whole_files) {
+  [[nodiscard]] const Text* find_newest_config_for_tempo_version(
+      const std::vector<const Text*>& whole_files) {
     const auto suitable =
         std::find_if(whole_files.rbegin(), whole_files.rend(), [&](const Text* text) {
           // A chart for Tempo 3 renders no settings for Tempo 2's compactor. Its file therefore
@@ -182,14 +184,14 @@ class ParsedSetup {
     const auto instructions_for_suppressions =
         overrides_ ? overrides_->tenants.size() * cost_of(model.suppressions) : 0;
     const auto instructions =
-        estimate_retention_instructions(overrides_.get(), setup_) + instructions_for_suppressions;
+        estimate_retention_cpu_cost(overrides_.get(), setup_) + instructions_for_suppressions;
     const bool is_within_budget = effort.spend(steps_of(instructions), "looking for lost traces");
     const auto is_beyond_limits = [](const auto& entry) { return entry.second.is_beyond_limits; };
     is_too_large_ = !is_within_budget || (overrides_ && !overrides_->is_complete) ||
                     std::ranges::any_of(contents_, is_beyond_limits);
   }
 
-  [[nodiscard]] std::vector<tempo::Version> older_minor_versions() const {
+  [[nodiscard]] std::vector<tempo::Version> minor_versions_before_assumed_one() const {
     std::vector<tempo::Version> older(tempo::known_versions.begin(), tempo::known_versions.end());
     std::erase_if(older,
                   [&](tempo::Version version) { return version >= minor_of(assumed_version_); });
@@ -198,9 +200,9 @@ class ParsedSetup {
 
   // Parses tempo.yaml again as older versions of Tempo do, and replaces the cached contents with
   // the result. Returns false if the older versions reject the file too.
-  [[nodiscard]] bool retry_with_older_versions(const Text& text) {
-    const std::vector<tempo::Version> older = older_minor_versions();
-    const bool all_refuse = all_versions_refuse(text, older);
+  [[nodiscard]] bool reparse_with_earlier_tempo_versions(const Text& text) {
+    const std::vector<tempo::Version> older = minor_versions_before_assumed_one();
+    const bool all_refuse = all_tempo_versions_reject(text, older);
     contents_.at(&text) = tempo::config_contents(text.bytes, settings_.at(&text), older);
     return !all_refuse;
   }
@@ -214,7 +216,8 @@ class ParsedSetup {
   void read_config(const Text& text) {
     if (parsed_contents(text).is_decoded) configs_to_validate_.push_back(&text);
     if (!fails_to_decode(text)) return add_config_layer(text);
-    if (stage_ == Stage::running && retry_with_older_versions(text)) return add_config_layer(text);
+    if (stage_ == Stage::running && reparse_with_earlier_tempo_versions(text))
+      return add_config_layer(text);
     has_refused_config_ = true;
     // Use whatever settings could be extracted, although Tempo rejects the file. `placeholders` are
     // the variables such as ${NAME} that stand for a whole mapping.

@@ -33,7 +33,7 @@ namespace {
 
 // Describes the object to create in a dry run, so that one rule selects it and the webhook is
 // called.
-struct ProbeShape {
+struct ProbeObjectTemplate {
   const Rule* rule = nullptr;
   std::string_view kind;
   std::string_view resource;
@@ -51,8 +51,8 @@ std::string_view minimal_valid_file(TextFormat format) {
 // Returns a candidate probe object for each rule for files or Services. ConfigMaps come first,
 // because they give better diagnostics. The API server reports why a webhook call failed only under
 // `failurePolicy: Fail`, which only the webhooks for ConfigMaps can have.
-std::vector<ProbeShape> list_probe_shapes(const Model& model) {
-  std::vector<ProbeShape> shapes;
+std::vector<ProbeObjectTemplate> list_probe_object_templates(const Model& model) {
+  std::vector<ProbeObjectTemplate> shapes;
   shapes.reserve(model.texts.size() + model.services.size());
   for (const TextRule& rule : model.texts)
     shapes.push_back(
@@ -81,7 +81,7 @@ std::map<std::string, std::string> guess_probe_labels(const ObjectFilter& filter
   return labels;
 }
 
-std::string render_probe_object(const ProbeShape& shape, const Webhook& webhook) {
+std::string render_probe_object(const ProbeObjectTemplate& shape, const Webhook& webhook) {
   TextBuffer buffer;
   JsonWriter json(buffer);
   json.begin_object().text("apiVersion", "v1").text("kind", shape.kind);
@@ -108,7 +108,7 @@ class ProbeSearch {
 
   // Builds a probe from the shape. Returns nullopt if the object would violate a rule, or if the
   // rule or this validating webhook does not select it.
-  std::optional<Probe> try_build_probe(const ProbeShape& shape, const RuleNeeds& needs,
+  std::optional<Probe> try_build_probe(const ProbeObjectTemplate& shape, const RuleNeeds& needs,
                                        const Webhook& validating) {
     Probe probe{std::string(namespace_labels_.find(namespace_name_label).value_or("")),
                 std::string(shape.resource),
@@ -123,7 +123,7 @@ class ProbeSearch {
     request.dry_run = true;
 
     const auto would_send_probe = [&](const Webhook& webhook) {
-      return would_send(webhook, needs, request);
+      return api_server_would_call_webhook(webhook, needs, request);
     };
     if (!selects(shape.rule->filter, request.object, request) || !would_send_probe(validating) ||
         !violates_no_rule(request))
@@ -135,8 +135,8 @@ class ProbeSearch {
   }
 
  private:
-  [[nodiscard]] bool would_send(const Webhook& webhook, const RuleNeeds& needs,
-                                const kube::AdmissionRequest& request) const {
+  [[nodiscard]] bool api_server_would_call_webhook(const Webhook& webhook, const RuleNeeds& needs,
+                                                   const kube::AdmissionRequest& request) const {
     return webhook.resource == request.resource &&
            webhook.operations.test(static_cast<std::size_t>(kube::Operation::create)) &&
            matches(webhook.namespaces, namespace_labels_) &&
@@ -186,7 +186,7 @@ std::optional<Probe> build_probe(const Policy& policy, const RegisteredWebhooks&
     return std::nullopt;
   const std::vector<RuleNeeds> all_needs = needs_of(policy.model());
   ProbeSearch search(policy, registered, namespace_labels);
-  for (const ProbeShape& shape : list_probe_shapes(policy.model())) {
+  for (const ProbeObjectTemplate& shape : list_probe_object_templates(policy.model())) {
     const auto needs = std::ranges::find(all_needs, shape.rule->name, &RuleNeeds::rule);
     if (needs == all_needs.end()) continue;  // The rule is off.
     for (const Webhook& validating : registered.validating)

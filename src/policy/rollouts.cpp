@@ -24,7 +24,7 @@ namespace {
 
 // Returns whether the rule selects the new or the stored object. The stored object counts because
 // an update could otherwise escape the rule by removing a label.
-bool selects_new_or_stored(const RolloutRule& rule, const kube::AdmissionRequest& request) {
+bool selects_new_or_old_object(const RolloutRule& rule, const kube::AdmissionRequest& request) {
   return rule.mode != Mode::off && rule.group == request.kind.group &&
          covers(rule.filter, request.operation) &&
          (selects(rule.filter, request.object, request) ||
@@ -48,7 +48,7 @@ std::string_view release_name_of(const kube::AdmissionRequest& request) {
   return valid_name_or_empty(request.name);
 }
 
-bool reviews_mounted_files(const Model& model, const Question& question) {
+bool webhook_checks_mounted_config_maps(const Model& model, const Question& question) {
   return question.fetched.may_read_config_maps &&
          std::ranges::any_of(model.rollouts, [](const auto& rule) {
            return rule.group == workload_group && rule.mode >= Mode::warn;
@@ -73,14 +73,14 @@ std::optional<RuleHit> find_rollout_rule(const Policy& policy, const Question& q
   // Rules are numbered in this order: those for Services, for files, and for rollouts.
   std::size_t index = model.services.size() + model.texts.size();
   for (const RolloutRule& rule : model.rollouts) {
-    if (selects_new_or_stored(rule, request)) return RuleHit{.rule = index, .mode = rule.mode};
+    if (selects_new_or_old_object(rule, request)) return RuleHit{.rule = index, .mode = rule.mode};
     ++index;
   }
   return std::nullopt;
 }
 
 // Only rules for files can turn off `ratchet`, so every other rule tolerates old errors.
-bool rule_has_ratchet(const Policy& policy, const Finding& finding) {
+bool rule_tolerates_preexisting_errors(const Policy& policy, const Finding& finding) {
   const auto& rules = policy.model().texts;
   const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);
   return rule == rules.end() || has_ratchet_in(finding.mode, *rule);
@@ -96,7 +96,7 @@ bool has_strict_updates(const Policy& policy) {
   return policy.model().has_strict_updates;
 }
 
-bool has_limits(const Policy& policy) {
+bool has_limits_on_tempo_settings(const Policy& policy) {
   const Model& model = policy.model();
   return !model.retention.empty() || std::ranges::any_of(model.texts, [](const TextRule& rule) {
     return !rule.limits.empty();

@@ -31,7 +31,7 @@ namespace {
 
 // Parses the files of an installation that may be running already. If its version refuses
 // tempo.yaml, older versions are tried too, because old pods may still run with the file.
-ParsedSetup parse_as_running(const Model& model, const Setup& setup) {
+ParsedSetup parse_running_installation(const Model& model, const Setup& setup) {
   return {model, setup, ParsedSetup::Stage::running};
 }
 
@@ -56,30 +56,30 @@ bool runs_trace_deletion(const Model& model, Setup setup) {
                 [](const TempoContainer& container) { return container.is_scaled_to_zero(); });
   // Only tempo.yaml matters here, so the other files need not be parsed.
   std::erase_if(setup.texts, [](const Text& text) { return text.format != TextFormat::config; });
-  return !setup.containers.empty() && parse_as_running(model, setup).deletes_traces();
+  return !setup.containers.empty() && parse_running_installation(model, setup).deletes_traces();
 }
 
 // Returns all retentions as one string, so that callers can skip two installations with equal
 // retentions. The first line is the default retention, followed by a line for each tenant that has
 // overrides.
 std::string serialize_retentions(const RetentionAndStorage& state) {
-  const Setting& default_retention = state.retention_for_block(nullptr);
+  const Setting& default_retention = state.retention_for_tenant_entry(nullptr);
   std::string text = std::to_string(default_retention.number);
   for (const TenantBlock& block : state.blocks)
     text.append("\n")
         .append(block.tenant)
         .append(" ")
-        .append(std::to_string(state.retention_for_block(&block).number));
+        .append(std::to_string(state.retention_for_tenant_entry(&block).number));
   return text;
 }
 
 // Returns a loss wherever the checked installation (`pair.after`) certainly has a shorter retention
 // than another on the same storage (`pair.before`). For the other installation's traces, that is
 // like a change that shortens the retention, so the code for changes is reused.
-std::vector<Loss> find_losses_of_other_installation(const Model& model, const Change& pair,
-                                                    std::string_view other_name) {
-  const ParsedSetup other = parse_as_running(model, pair.before);
-  const ParsedSetup checked = parse_as_running(model, pair.after);
+std::vector<Loss> find_losses_from_shared_bucket(const Model& model, const Change& pair,
+                                                 std::string_view other_name) {
+  const ParsedSetup other = parse_running_installation(model, pair.before);
+  const ParsedSetup checked = parse_running_installation(model, pair.after);
   const RetentionAndStorage other_state = other.retention_and_storage();
   const RetentionAndStorage checked_state = checked.retention_and_storage();
   std::vector<LossCause> causes = find_loss_causes(other_state, checked_state);
@@ -111,22 +111,22 @@ std::vector<Loss> find_losses_of_other_installation(const Model& model, const Ch
 
 }  // namespace
 
-std::optional<Store> find_trace_store(const Policy& policy, const Setup& setup,
-                                      std::string_view namespace_name) {
-  const ParsedSetup files = parse_as_running(policy.model(), setup);
+std::optional<TraceStore> find_trace_store(const Policy& policy, const Setup& setup,
+                                           std::string_view namespace_name) {
+  const ParsedSetup files = parse_running_installation(policy.model(), setup);
   if (files.is_unreadable()) return std::nullopt;
   const RetentionAndStorage state = files.retention_and_storage();
-  if (!has_known_bucket(state) || !state.has_all_entries()) return std::nullopt;
+  if (!has_known_bucket(state) || !state.are_all_tenants_known()) return std::nullopt;
   const std::string host = normalized_endpoint(state, namespace_name);
   // The scope shows whether the host means the same server everywhere, or only within one cluster.
   const EndpointScope scope = scope_of_endpoint(host);
   if (scope == EndpointScope::unknown) return std::nullopt;
   std::string address = state.backend.text + '\n' + host;
   for (const Setting& part : state.address) address += '\n' + part.text;
-  return Store{.address = std::move(address),
-               .is_global = scope == EndpointScope::global,
-               .deletes_old_traces = runs_trace_deletion(policy.model(), setup),
-               .retentions = serialize_retentions(state)};
+  return TraceStore{.address = std::move(address),
+                    .is_global = scope == EndpointScope::global,
+                    .deletes_old_traces = runs_trace_deletion(policy.model(), setup),
+                    .retentions = serialize_retentions(state)};
 }
 
 // The policy's `loss_mode` controls whether changes are checked for losses, and can differ between
@@ -135,15 +135,14 @@ std::vector<Loss> find_shared_storage_losses(const Policy& policy, const Change&
                                              std::string_view other_name) {
   const Model& model = in_namespace(policy, pair.namespace_name).model();
   return model.loss_mode == Mode::off ? std::vector<Loss>()
-                                      : find_losses_of_other_installation(model, pair, other_name);
+                                      : find_losses_from_shared_bucket(model, pair, other_name);
 }
 
 // Reports the first loss as an ordinary finding about the manifests. Neither installation is being
 // changed, so `loss_mode` does not apply.
 std::optional<Diagnostic> check_shared_storage(const Policy& policy, const Change& pair,
                                                std::string_view other_name) {
-  const std::vector<Loss> losses =
-      find_losses_of_other_installation(policy.model(), pair, other_name);
+  const std::vector<Loss> losses = find_losses_from_shared_bucket(policy.model(), pair, other_name);
   if (losses.empty()) return std::nullopt;
   const Diagnostic& first = losses.front().finding.what;
   return diagnostic(code::manifest_shared_storage, Position(), first.message, first.hint);

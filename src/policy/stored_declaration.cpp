@@ -37,7 +37,7 @@ bool has_error(const std::vector<Finding>& findings) {
 
 // Returns the ConfigMap keys that may hold the declared tenants, such as tenants.yaml. They come
 // from the rules for declared tenants that selected the ConfigMap in `decision`.
-std::set<std::string> list_declaration_keys(const Policy& policy, const Decision& decision) {
+std::set<std::string> list_declared_tenants_keys(const Policy& policy, const Decision& decision) {
   std::set<std::string> keys;
   for (const TextRule& rule : policy.model().texts) {
     const bool has_selected = std::ranges::any_of(decision.rules, [&](const RuleHit& hit) {
@@ -65,12 +65,12 @@ Result<tempo::DeclaredObjects> read_declaration_objects(
 // Reads the declared tenants, access policies and tokens from a ConfigMap. `decision` has the
 // policy's findings about that ConfigMap. If they must not be provisioned, the result's `objects`
 // holds the reason instead.
-StoredDeclaration read_checked_declaration(const Policy& policy, const Decision& decision,
-                                           Readings& files) {
+StoredDeclaredTenants read_declared_tenants_after_check(const Policy& policy,
+                                                        const Decision& decision, Readings& files) {
   std::vector<tempo::DeclaredTenantsPart> parts;
   std::string whole_text;
   bool is_readable = true;
-  for (const std::string& key : list_declaration_keys(policy, decision))
+  for (const std::string& key : list_declared_tenants_keys(policy, decision))
     for (const ConfigMapText& file : files.texts(key)) {
       is_readable = is_readable && !file.fault;
       parts.push_back({.key = file.key, .text = file.text()});
@@ -100,8 +100,9 @@ StoredDeclaration read_checked_declaration(const Policy& policy, const Decision&
 
 }  // namespace
 
-StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Object& config_map,
-                                          std::chrono::sys_seconds now) {
+StoredDeclaredTenants read_declared_tenants_config_map(const Policy& policy,
+                                                       const kube::Object& config_map,
+                                                       std::chrono::sys_seconds now) {
   // Never provision from a preflight copy, which a Helm hook creates only to test whether the
   // policy would allow the contents. The webhook does not write the copy's access changes to the
   // audit log, so they would go unrecorded.
@@ -119,7 +120,7 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
   // Readings extracts the files from the ConfigMap, within a budget of work.
   Effort budget(policy.model().text_steps);
   Readings files({question, policy.model()}, config_map, budget);
-  return read_checked_declaration(policy, decision, files);
+  return read_declared_tenants_after_check(policy, decision, files);
 }
 
 }  // namespace tempo_admission::policy

@@ -3,7 +3,7 @@
 // then uncertain. An unknown storage.trace.s3.bucket may move the storage; gateway.port cannot.
 //
 // The free functions deal with the settings that can lose traces: retention, storage and
-// multitenancy. The class UnknownValue deals with Tempo's per-tenant limits.
+// multitenancy. The class UnknownHelmValue deals with Tempo's per-tenant limits.
 #include "tempo_admission/policy/unknown_values.hpp"
 
 #include <algorithm>
@@ -59,7 +59,7 @@ std::string_view last_significant_key(std::string_view path) {
 
 // Returns whether the gap may set this field of tempo.yaml. A missing file or a variable does not
 // count here, because it is noticed where its value is used.
-bool gap_may_set(const Gap& gap, std::string_view field) {
+bool unknown_input_may_set_field(const Gap& gap, std::string_view field) {
   if (gap.kind == GapKind::file || gap.kind == GapKind::variable) return false;
   // If only one Helm value is unknown, the gap has that value's path. Any other gap may set
   // anything.
@@ -79,7 +79,7 @@ bool gap_may_set(const Gap& gap, std::string_view field) {
 
 std::string_view explain_why_field_is_uncertain(std::span<const Gap> gaps, std::string_view field) {
   for (const Gap& gap : gaps)
-    if (gap_may_set(gap, field)) return gap.reason;
+    if (unknown_input_may_set_field(gap, field)) return gap.reason;
   return {};
 }
 
@@ -92,28 +92,28 @@ bool may_affect_stored_traces(std::string_view line) {
   return !line.starts_with('#') && std::ranges::any_of(words_about_stored_traces, is_in_line);
 }
 
-UnknownValue::UnknownValue(std::string_view path) : keys_(names_in_path(path)) {}
+UnknownHelmValue::UnknownHelmValue(std::string_view path) : keys_(names_in_path(path)) {}
 
-bool UnknownValue::sets_limit(std::string_view limit) const {
+bool UnknownHelmValue::sets_tenant_limit(std::string_view limit) const {
   // The chart's value `retention` sets Tempo's block_retention.
   const std::string_view name = keys_.back() == "retention" ? "block_retention" : keys_.back();
   return limit.substr(limit.rfind('.') + 1) == name;
 }
 
-bool UnknownValue::has_known_effect() const {
+bool UnknownHelmValue::has_known_effect_on_tenant_limits() const {
   if (keys_.empty()) return false;
   const auto has_key_among = [this](const auto& names) {
     return std::ranges::any_of(keys_, [&](std::string_view key) { return is_one_of(key, names); });
   };
   const bool sets_known_limit = std::ranges::any_of(
-      tempo::known_fields(), [this](std::string_view limit) { return sets_limit(limit); });
+      tempo::known_fields(), [this](std::string_view limit) { return sets_tenant_limit(limit); });
   if (sets_known_limit) return true;
   const bool sets_no_limit =
       has_key_among(sections_without_limits) && !has_key_among(tenant_limit_sections);
   return sets_no_limit;
 }
 
-bool UnknownValue::is_in_overrides_of(std::string_view tenant) const {
+bool UnknownHelmValue::is_in_overrides_of(std::string_view tenant) const {
   const auto is_tenant_entry = [&](std::string_view parent_key, std::string_view key) {
     return is_one_of(parent_key, tenant_limit_sections) && key == tenant;
   };

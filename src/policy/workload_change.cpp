@@ -61,9 +61,9 @@ RetentionAndStorage with_intended_retention(RetentionAndStorage state) {
 // Detects that Tempo ignores the retention in tempo.yaml, because the file sets the field of a
 // module that does not run. Compares the retention that the author intended with the one that Tempo
 // applies. Borrows the files.
-class UnreadRetention {
+class IgnoredRetentionDetector {
  public:
-  explicit UnreadRetention(const ParsedSetup& files) : files_(files) {
+  explicit IgnoredRetentionDetector(const ParsedSetup& files) : files_(files) {
     if (files.is_too_large() || !files.deletes_traces()) return;
     applied_ = files.retention_and_storage();
     intended_ = with_intended_retention(applied_);
@@ -105,9 +105,10 @@ class UnreadRetention {
 
 // Drops the causes about settings that none of the workload's modules uses. Multitenancy affects
 // every workload.
-void drop_causes_without_effect(const ParsedSetup& workload, std::vector<LossCause>& causes) {
+void drop_loss_causes_unrelated_to_workload(const ParsedSetup& workload,
+                                            std::vector<LossCause>& causes) {
   const bool deletes_traces = workload.deletes_traces();
-  const bool uses_storage = workload.runs_any_of(tempo::module::store);
+  const bool uses_storage = workload.runs_any_module_of(tempo::module::store);
   std::erase_if(causes, [&](const LossCause& cause) {
     if (cause.kind == LossCause::Kind::multitenancy) return false;
     return cause.is_about_retention() ? !deletes_traces : !uses_storage;
@@ -146,14 +147,14 @@ std::vector<Loss> build_workload_loss_findings(const Model& model, const ChangeC
 
 // Returns the losses from changed settings, or none if a new file cannot be parsed. This assumes
 // that Tempo applies the retention written in tempo.yaml. If Tempo ignores that retention,
-// `UnreadRetention` reports it separately.
+// `IgnoredRetentionDetector` reports it separately.
 std::vector<Loss> find_losses_from_update(const Model& model, const ChangeContext& context,
                                           const ParsedSetup& before, const ParsedSetup& after) {
   if (after.is_unreadable()) return {};
   const RetentionAndStorage old_state = with_intended_retention(before.retention_and_storage());
   const RetentionAndStorage new_state = with_intended_retention(after.retention_and_storage());
   std::vector<LossCause> causes = find_loss_causes(old_state, new_state, context.namespace_name);
-  drop_causes_without_effect(after, causes);
+  drop_loss_causes_unrelated_to_workload(after, causes);
   for (LossCause& cause : causes) {
     hide_contents_of_stored_files(cause);
     // Let a strict policy refuse an edited flag even if the loss is uncertain. This is the only
@@ -182,7 +183,7 @@ void report_lost_rate_limit(const Model& model, const ChangeContext& context,
   const tempo::OverridesJudgement* old_overrides = find_known_overrides(before);
   if (old_overrides == nullptr) return;
   // Only the distributor applies rate limits.
-  if (!after.runs_any_of(tempo::module::distributor)) return;
+  if (!after.runs_any_module_of(tempo::module::distributor)) return;
   // Report this only if it refuses the write. The user already got a warning when the new ConfigMap
   // was created.
   if (collector.enforcement_of({Evidence::outage, Evidence::workload}) !=
@@ -203,9 +204,9 @@ void report_lost_rate_limit(const Model& model, const ChangeContext& context,
 }
 
 // Adds a finding if the new pods would not read the retention in their tempo.yaml.
-void report_unread_retention(const Model& model, const ChangeContext& context,
-                             const ParsedSetup& after, std::vector<Loss>& losses) {
-  const UnreadRetention unread(after);
+void report_ignored_retention_setting(const Model& model, const ChangeContext& context,
+                                      const ParsedSetup& after, std::vector<Loss>& losses) {
+  const IgnoredRetentionDetector unread(after);
   const auto cause = unread.cause();
   if (!cause) return;
   losses.push_back(build_workload_loss_findings(model, context, {*cause}).front());
@@ -235,12 +236,12 @@ std::optional<std::vector<Loss>> compare_workloads(const Model& model, const Cha
   }
   // Only Tempo 2 has both a compactor and a backend worker, whose retentions can be mixed up.
   if (change.after.version->version < tempo::Version::v3_0)
-    report_unread_retention(model, context, after, losses);
+    report_ignored_retention_setting(model, context, after, losses);
   return losses;
 }
 
 // Removes the overrides files from the setup, and returns their bytes.
-std::string take_overrides_files(Setup& setup) {
+std::string remove_and_return_overrides_files(Setup& setup) {
   std::string bytes;
   std::erase_if(setup.texts, [&](const Text& text) {
     if (text.format == TextFormat::overrides) bytes += text.bytes;
@@ -260,7 +261,8 @@ std::optional<std::vector<Loss>> compare_without_overrides(const Model& model,
   // ignore the retention in tempo.yaml.
   Setup before = change.before != nullptr ? *change.before : change.after;
   Setup after = change.after;
-  if (take_overrides_files(before) != take_overrides_files(after)) return std::nullopt;
+  if (remove_and_return_overrides_files(before) != remove_and_return_overrides_files(after))
+    return std::nullopt;
   Effort effort(steps_for_config);
   return compare_workloads(model, context, {.before = &before, .after = after},
                            {.effort = &effort});
@@ -313,11 +315,12 @@ std::vector<Loss> find_workload_losses(const Policy& policy, const Question& que
   // The files are too large to compare. That is reported only for an update that changes a setting.
   const bool is_new_workload = change.before == nullptr;
   if (is_new_workload || have_same_settings(*change.before, change.after)) return {};
-  return make_too_large_losses(policy, question);
+  return make_too_large_to_compare_findings(policy, question);
 }
 
 // A user can confirm this finding with the digest of the workload's whole spec.
-std::vector<Loss> make_too_large_losses(const Policy& policy, const Question& question) {
+std::vector<Loss> make_too_large_to_compare_findings(const Policy& policy,
+                                                     const Question& question) {
   if (policy.model().loss_mode == Mode::off) return {};
   ChangeContext context = make_change_context(question);
   std::string spec;
@@ -326,11 +329,13 @@ std::vector<Loss> make_too_large_losses(const Policy& policy, const Question& qu
   return build_workload_loss_findings(policy.model(), context, {cause_for_oversized_files()});
 }
 
-std::optional<Diagnostic> check_unread_retention(const Policy& policy, const Setup& setup,
-                                                 const FindingInfo& info, SharedWork work) {
+std::optional<Diagnostic> check_for_ignored_retention_setting(const Policy& policy,
+                                                              const Setup& setup,
+                                                              const FindingInfo& info,
+                                                              SharedWork work) {
   // Only this exact version's handling of tempo.yaml matters, so Stage::planned tries no older one.
   const ParsedSetup files(policy.model(), setup, ParsedSetup::Stage::planned, work);
-  const UnreadRetention unread(files);
+  const IgnoredRetentionDetector unread(files);
   if (!unread.cause()) return std::nullopt;
   return diagnostic(info, Position(), unread.message(),
                     "roll back or finish the upgrade, or scale that workload to 0");

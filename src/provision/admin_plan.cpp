@@ -42,7 +42,7 @@ constexpr std::size_t suffix_digits = 12;
 // token's Secret, and random digits. Earlier releases of this program used only random digits.
 constexpr std::string_view namespace_hash_marker = "00";
 
-std::string namespace_digits(const std::string& namespace_name) {
+std::string namespace_hash_for_token_name(const std::string& namespace_name) {
   constexpr std::size_t digits =
       suffix_digits - namespace_hash_marker.size() - (2 * token_random_bytes);
   return std::string(namespace_hash_marker) + crypto::sha256_hex(namespace_name).substr(0, digits);
@@ -50,7 +50,7 @@ std::string namespace_digits(const std::string& namespace_name) {
 
 // Returns the part of an issued token's name that shows which ConfigMap declared the token. `owner`
 // is that ConfigMap's "NAMESPACE/NAME".
-std::string owner_marker(const std::string& owner) {
+std::string config_map_hash_for_token_name(const std::string& owner) {
   return owner.empty() ? "_" : '_' + crypto::sha256_hex(owner).substr(0, owner_digits) + '_';
 }
 
@@ -65,7 +65,7 @@ bool is_inactive(const Json& object) {
   return string_member(object, "status") == "inactive";
 }
 
-auto comparable_realms(const Json& policy) {
+auto normalize_realms_for_comparison(const Json& policy) {
   std::set<std::tuple<std::string, std::string, std::set<std::string>>> realms;
   for (const Json& realm : member(policy, "realms")) {
     std::set<std::string> selectors;
@@ -87,7 +87,8 @@ bool is_field_equal(const std::string& field, const Json& desired, const Json& a
   const Json& desired_value = member(desired, field.c_str());
   const Json& actual_value = member(actual, field.c_str());
   if (field == "expiration") return expiry_of(desired) == expiry_of(actual);
-  if (field == "realms") return comparable_realms(desired) == comparable_realms(actual);
+  if (field == "realms")
+    return normalize_realms_for_comparison(desired) == normalize_realms_for_comparison(actual);
   if (field == "scopes") return scopes_of(desired) == scopes_of(actual);
   if (field == "status" && actual_value.is_null()) return desired_value == "active";
   return desired_value == actual_value;
@@ -99,7 +100,8 @@ bool adds_no_access(const std::string& field, const Json& desired, const Json& a
   if (field == "expiration")
     return expiry_of(desired).value_or(never) <= expiry_of(actual).value_or(never);
   if (field == "realms")
-    return std::ranges::includes(comparable_realms(actual), comparable_realms(desired));
+    return std::ranges::includes(normalize_realms_for_comparison(actual),
+                                 normalize_realms_for_comparison(desired));
   if (field == "scopes") return std::ranges::includes(scopes_of(actual), scopes_of(desired));
   return field == "display_name" || (field == "status" && is_inactive(desired));
 }
@@ -126,7 +128,7 @@ Json without_empty_fields(Json fields) {
 }
 
 template <class Declared>
-Json common_fields(const Declared& object) {
+Json display_name_and_status_fields(const Declared& object) {
   return without_empty_fields({{"display_name", object.display_name},
                                {"status", object.is_active ? "active" : "inactive"}});
 }
@@ -146,8 +148,8 @@ class AdminPlanner {
       : declared_(declared), state_(state), now_(now) {}
 
   Changes plan(const Grants& grants) && {
-    for (const auto& grant : grants) record_owned_objects(grant.first);
-    for (const auto& grant : grants) deactivate_tokens_of_other_tenants(grant.first);
+    for (const auto& grant : grants) remember_objects_owned_by_token(grant.first);
+    for (const auto& grant : grants) deactivate_tokens_with_replaced_tenants(grant.first);
     for (const auto& [name, tenant] : declared_.tenants) plan_tenant(name, tenant);
     for (const auto& [name, policy] : declared_.access_policies) plan_policy(name, policy);
     for (const auto& [name, grant] : grants) plan_token(name, grant);
@@ -157,7 +159,8 @@ class AdminPlanner {
     plan_.has_undeclared_own_token =
         std::ranges::any_of(plan_.undeclared, [&](const Resource& resource) {
           return resource.kind == token_kind.name &&
-                 resource.name.find(owner_marker(state_.owner)) != std::string::npos;
+                 resource.name.find(config_map_hash_for_token_name(state_.owner)) !=
+                     std::string::npos;
         });
     return std::move(plan_);
   }
@@ -166,7 +169,7 @@ class AdminPlanner {
   // Remembers the tokens that were issued for the declared token `name`, with their access policies
   // and tenants, as belonging to this ConfigMap. Access through these objects may be reduced even
   // if our policy forbids the ConfigMap, for example because it refers to other users' objects.
-  void record_owned_objects(const std::string& name) {
+  void remember_objects_owned_by_token(const std::string& name) {
     const std::string own_prefix = token_prefix(name, state_.owner);
     for (auto token = state_.tokens.lower_bound(own_prefix);
          token != state_.tokens.end() && is_issued_name_with_prefix(own_prefix, token->first);
@@ -184,7 +187,7 @@ class AdminPlanner {
   // Deactivates an issued token whose declared tenants have all been replaced, so that its secret
   // value never gives access to unrelated tenants. Only the stored access policy still shows the
   // original tenants, so the update of that access policy waits for the deactivation.
-  void deactivate_tokens_of_other_tenants(const std::string& name) {
+  void deactivate_tokens_with_replaced_tenants(const std::string& name) {
     const auto& declared_policy = find_declared_or_default(declared_.access_policies,
                                                            declared_.tokens.at(name).access_policy);
     for (const std::string& issued_name : find_own_active_tokens(name)) {
@@ -202,13 +205,13 @@ class AdminPlanner {
   }
 
   // Returns the token that must be deactivated before `subject` changes, or "" if there is none.
-  [[nodiscard]] std::string find_blocking_token(const Resource& subject) const {
+  [[nodiscard]] std::string find_token_to_deactivate_first(const Resource& subject) const {
     const auto found = blocking_tokens_.find(subject.text());
     return found == blocking_tokens_.end() ? "" : found->second;
   }
 
   void plan_tenant(const std::string& name, const DeclaredObjects::Tenant& tenant) {
-    Json fields = common_fields(tenant);
+    Json fields = display_name_and_status_fields(tenant);
     if (!tenant.cluster.empty()) fields["cluster"] = tenant.cluster;
     if (state_.tenants.contains(name))
       return plan_update(tenant_kind, name, fields, state_.tenants.at(name));
@@ -221,12 +224,13 @@ class AdminPlanner {
     const auto found = state_.access_policies.find(name);
     const bool exists = found != state_.access_policies.end();
     if (!policy.is_active) {
-      if (exists) plan_update(policy_kind, name, common_fields(policy), found->second);
+      if (exists)
+        plan_update(policy_kind, name, display_name_and_status_fields(policy), found->second);
       return;
     }
-    Json fields = common_fields(policy);
+    Json fields = display_name_and_status_fields(policy);
     fields["scopes"] = policy.scopes;
-    std::string waits_for = find_blocking_token({policy_kind.name, name});
+    std::string waits_for = find_token_to_deactivate_first({policy_kind.name, name});
     for (const auto& realm : policy.realms) {
       fields["realms"].push_back(realm_fields(realm));
       if (fields["realms"].back()["cluster"] == "")
@@ -277,26 +281,27 @@ class AdminPlanner {
     const bool has_abandoned_token = active_tokens.erase(secret->abandoned_token) > 0;
     if (has_abandoned_token)
       plan_deactivation(secret->abandoned_token, "its value was never stored");
-    keep_tokens_of_other_namespaces(name, *secret, active_tokens);
+    keep_tokens_issued_for_former_namespaces(name, *secret, active_tokens);
     if (active_tokens.contains(secret->stored_token))
       return plan_existing_token(name, grant, *secret);
     handled_tokens_.insert(active_tokens.begin(), active_tokens.end());
     active_tokens.erase(secret->pending_token);
     if (!active_tokens.empty())
-      return plan_.problems.push_back(unknown_value_problem(name, *secret, active_tokens));
+      return plan_.problems.push_back(
+          token_value_not_in_secret_problem(name, *secret, active_tokens));
     if (report_name_conflict(name)) return;
     // The Secret can record only one abandoned token, so the previous one is deactivated first.
     if (grant.is_usable())
       plan_new_token(name, grant, *secret,
                      has_abandoned_token ? "token " + secret->abandoned_token
-                                         : find_blocking_token({token_kind.name, name}));
+                                         : find_token_to_deactivate_first({token_kind.name, name}));
   }
 
   // Handles tokens that were issued while the token's Secret was in a different namespace. They
   // stay valid, and are removed from `active_tokens`. If a token's name shows that it was issued
   // for this ConfigMap, it also keeps receiving the declared updates.
-  void keep_tokens_of_other_namespaces(const std::string& name, const Secret& secret,
-                                       std::set<std::string>& active_tokens) {
+  void keep_tokens_issued_for_former_namespaces(const std::string& name, const Secret& secret,
+                                                std::set<std::string>& active_tokens) {
     for (const std::string& issued_name : std::set(active_tokens)) {
       const bool is_in_secret =
           issued_name == secret.stored_token || issued_name == secret.pending_token;
@@ -313,15 +318,15 @@ class AdminPlanner {
                                              std::string_view token) const {
     const std::string_view suffix = token.substr(token.size() - suffix_digits);
     return suffix.starts_with(namespace_hash_marker)
-               ? suffix.starts_with(namespace_digits(namespace_name))
+               ? suffix.starts_with(namespace_hash_for_token_name(namespace_name))
                : namespace_name == state_.own_namespace;
   }
 
   // Returns the problem that a token is active, but its Secret lacks the value. This program adds a
   // suffix to each name, so a token with exactly the declared name must come from another tool,
   // such as Grafana's provisioner. That case gets its own hint.
-  static Problem unknown_value_problem(const std::string& name, const Secret& secret,
-                                       const std::set<std::string>& active_tokens) {
+  static Problem token_value_not_in_secret_problem(const std::string& name, const Secret& secret,
+                                                   const std::set<std::string>& active_tokens) {
     Problem problem = missing_token_value_problem(name, secret);
     if (active_tokens.contains(name))
       problem.hint =
@@ -377,7 +382,8 @@ class AdminPlanner {
     const auto& token = declared_.tokens.at(name);
     Json fields = token_fields(token);
     fields.emplace("expiration", nullptr);
-    plan_update(token_kind, issued, fields, state_.tokens.at(issued), find_pending_policy(token));
+    plan_update(token_kind, issued, fields, state_.tokens.at(issued),
+                find_access_policy_to_wait_for(token));
   }
 
   void plan_existing_token(const std::string& name, const Grant& grant, Secret secret) {
@@ -386,8 +392,9 @@ class AdminPlanner {
     if (!grant.is_usable() || std::exchange(secret.username, user) == user) return;
     const Resource stored{token_kind.name, secret.stored_token};
     plan_.steps.emplace_back(secret_update_step(secret, "username")).waits_for =
-        pending_subjects_.contains(stored.text()) ? stored.text()
-                                                  : find_pending_policy(declared_.tokens.at(name));
+        pending_subjects_.contains(stored.text())
+            ? stored.text()
+            : find_access_policy_to_wait_for(declared_.tokens.at(name));
   }
 
   void plan_new_token(const std::string& name, const Grant& grant, Secret secret,
@@ -405,9 +412,9 @@ class AdminPlanner {
     const auto& token = declared_.tokens.at(name);
     Json fields = token_fields(token);
     fields.emplace("display_name", name);
-    if (waits_for.empty()) waits_for = find_pending_policy(token);
+    if (waits_for.empty()) waits_for = find_access_policy_to_wait_for(token);
     const std::string prefix =
-        token_prefix(name, state_.owner) + namespace_digits(secret.namespace_name);
+        token_prefix(name, state_.owner) + namespace_hash_for_token_name(secret.namespace_name);
     plan_.steps.push_back({{{"issue", {token_kind.name, name}, secret.subject().text()}},
                            IssueToken{secret, prefix, std::move(fields)},
                            std::move(waits_for)});
@@ -415,7 +422,7 @@ class AdminPlanner {
 
   // Returns the token's access policy if that policy still has to be created or updated, or else
   // "". The token must wait for that change, or it might get too much access.
-  std::string find_pending_policy(const DeclaredObjects::Token& token) const {
+  std::string find_access_policy_to_wait_for(const DeclaredObjects::Token& token) const {
     const std::string policy = Resource{policy_kind.name, token.access_policy}.text();
     return pending_subjects_.contains(policy) ? policy : "";
   }
@@ -492,7 +499,7 @@ class AdminPlanner {
 // The prefix ends in "_" or "_HASH_", and a declared name cannot contain an underscore. So the name
 // of an issued token matches the prefix of at most one declared token.
 std::string token_prefix(const std::string& declared_name, const std::string& owner) {
-  const std::string marker = owner_marker(owner);
+  const std::string marker = config_map_hash_for_token_name(owner);
   return crypto::shortened(declared_name, max_admin_name - marker.size() - suffix_digits) + marker;
 }
 

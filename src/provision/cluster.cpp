@@ -102,7 +102,7 @@ Json build_secret_manifest(const Secret& secret, const Json& labels) {
 Json build_stale_file_removal_patch(const Secret& desired, const Json& stored) {
   Json patch;
   for (const auto& [key, value] : member(stored, "data").items())
-    if (is_narrowing_file(key) && !desired.narrowing_files.contains(key))
+    if (is_access_narrowing_file(key) && !desired.narrowing_files.contains(key))
       patch["data"][key] = nullptr;
   if (patch.is_null() || desired.password_file.empty()) return nullptr;
   patch["metadata"]["resourceVersion"] = member(member(stored, "metadata"), "resourceVersion");
@@ -120,12 +120,12 @@ Cluster::Cluster(const Send& send, const Settings& settings)
           {backend_label, settings.backend == Backend::gateway ? tempo::gateway_backend
                                                                : tempo::admin_api_backend}} {}
 
-Resource Cluster::config_map_subject() const {
+Resource Cluster::config_map_resource() const {
   return {"ConfigMap", settings_.namespace_name + '/' + settings_.config_map};
 }
 
 Result<StoredConfigMap, Problem> Cluster::read_config_map() const {
-  const Resource subject = config_map_subject();
+  const Resource subject = config_map_resource();
   const auto response = send_(
       {.target = object_url_path(settings_.namespace_name, "configmaps", settings_.config_map)});
   if (!response) return tl::unexpected(no_response_problem(subject, api_server, response.error()));
@@ -137,7 +137,8 @@ Result<StoredConfigMap, Problem> Cluster::read_config_map() const {
   return parse_config_map(parse_response_json(*response));
 }
 
-Result<StoredConfigMap, Problem> Cluster::config_map_from_proposal(const Proposal& proposal) const {
+Result<StoredConfigMap, Problem> Cluster::build_proposed_config_map(
+    const Proposal& proposal) const {
   const Json metadata = {{"name", settings_.config_map},
                          {"namespace", settings_.namespace_name},
                          {"resourceVersion", "0"},
@@ -149,7 +150,7 @@ Result<StoredConfigMap, Problem> Cluster::config_map_from_proposal(const Proposa
 Result<StoredConfigMap, Problem> Cluster::parse_config_map(Json object) const {
   std::string version = string_member(member(object, "metadata"), "resourceVersion");
   if (version.empty())
-    return tl::unexpected(Problem{config_map_subject(), "the answer is not a ConfigMap",
+    return tl::unexpected(Problem{config_map_resource(), "the answer is not a ConfigMap",
                                   std::string("check the URL of ") + api_server});
   Json& annotations = object["metadata"]["annotations"];
   if (!annotations.is_object()) annotations = Json::object();
@@ -159,7 +160,8 @@ Result<StoredConfigMap, Problem> Cluster::parse_config_map(Json object) const {
                          string_member(annotations, limits_annotation)};
 }
 
-std::optional<Problem> Cluster::check_limits_are_stored(const std::string& limits) const {
+std::optional<Problem> Cluster::check_overrides_config_map_is_stored(
+    const std::string& limits) const {
   if (limits.empty()) return std::nullopt;
   const std::string name = limits.substr(0, limits.find('@'));
   const Resource subject{"ConfigMap", settings_.namespace_name + '/' + name};
@@ -204,7 +206,7 @@ Result<Secret, Problem> Cluster::read_secret(Secret secret) const {
   for (const auto& [key, value] : data_fields)
     secret.*value = decode_base64(string_member(member(object, "data"), key)).value_or("");
   for (const auto& [key, value] : member(object, "data").items())
-    if (is_narrowing_file(key) && !secret.password_file.empty())
+    if (is_access_narrowing_file(key) && !secret.password_file.empty())
       secret.narrowing_files[key] =
           decode_base64(string_member(member(object, "data"), key.c_str())).value_or("");
   return with_uid_and_version(std::move(secret), object);

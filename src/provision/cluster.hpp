@@ -31,16 +31,17 @@ class Cluster {
  public:
   Cluster(const Send& send, const Settings& settings);
 
-  [[nodiscard]] Resource config_map_subject() const;
+  [[nodiscard]] Resource config_map_resource() const;
   [[nodiscard]] Result<StoredConfigMap, Problem> read_config_map() const;
-  [[nodiscard]] Result<StoredConfigMap, Problem> config_map_from_proposal(
+  [[nodiscard]] Result<StoredConfigMap, Problem> build_proposed_config_map(
       const Proposal& proposal) const;
 
   // Checks that the ConfigMap with the tenants' overrides from the same Helm upgrade is stored too,
   // and returns a problem if not. `limits` identifies it as "NAME@DIGEST". A stored ConfigMap
   // without a digest is accepted, because it comes from an earlier chart version or was written
   // manually.
-  [[nodiscard]] std::optional<Problem> check_limits_are_stored(const std::string& limits) const;
+  [[nodiscard]] std::optional<Problem> check_overrides_config_map_is_stored(
+      const std::string& limits) const;
 
   // Fills in `secret` from the cluster. A missing Secret is not an error. A Secret without our
   // labels is an error, which ensures that it is never overwritten.

@@ -66,8 +66,8 @@ int find_newest_generation(const Logins& logins, const std::string& token,
 // Returns the time until which a token's old password stays valid after a rotation, or "" if that
 // is unknown. The declared `oldValueUntil` applies to the password that the declared rotation
 // replaced. Other old passwords keep the time that is stored in the password file, if there is one.
-std::string find_overlap_deadline(const Logins& logins, const TokenValue& password_id,
-                                  const Grant& grant) {
+std::string find_old_password_expiry(const Logins& logins, const PasswordId& password_id,
+                                     const Grant& grant) {
   const std::string& recorded = logins.lower_bound(password_id)->second.valid_until;
   if (password_id.generation >= grant.generation || grant.old_value_until.empty()) return recorded;
   const int newest = find_newest_generation(logins, password_id.token);
@@ -79,7 +79,7 @@ std::string find_overlap_deadline(const Logins& logins, const TokenValue& passwo
 
 // Returns whether the user has raised the token's declared `generation` since a rollback lowered
 // it. Returns false if the password file shows no rollback.
-bool is_raised_after_rollback(const Login& newest, int generation) {
+bool is_generation_raised_after_rollback(const Login& newest, int generation) {
   int rolled_back_to = generation;
   std::from_chars(newest.rolled_back_generation.data(),
                   newest.rolled_back_generation.data() + newest.rolled_back_generation.size(),
@@ -91,20 +91,20 @@ bool is_raised_after_rollback(const Login& newest, int generation) {
 // `generation` is then lower than the one in the password file, and the user cannot see that.
 // Raising it by one, with an `oldValueUntil` in the past, is therefore taken as a request to
 // revoke. It is not if the time equals that of the rolled-back rotation, which is merely repeated.
-bool should_revoke_current_value(const Logins& logins, const std::string& token,
-                                 const Grant& grant) {
+bool should_revoke_current_password(const Logins& logins, const std::string& token,
+                                    const Grant& grant) {
   const Login& newest = logins.lower_bound({token, find_newest_generation(logins, token)})->second;
   return grant.has_overlap_ended &&
          newest.rolled_back_generation == std::to_string(grant.generation - 1) &&
          grant.old_value_until != newest.planned_overlap_end;
 }
 
-bool has_open_overlap_period(const Grant& grant, const TokenValue& password_id) {
+bool is_in_rotation_grace_period(const Grant& grant, const PasswordId& password_id) {
   return grant.generation == password_id.generation && !grant.old_value_until.empty() &&
          !grant.has_overlap_ended;
 }
 
-std::string explain_why_not_rotated(const TokenValue& newest) {
+std::string explain_why_not_rotated(const PasswordId& newest) {
   return "it is not rotated, because it already has generation " +
          std::to_string(newest.generation);
 }
@@ -135,8 +135,9 @@ class GatewayPlanner {
     for (const auto& [password_id, login] : stored_.logins)
       keep_or_revoke_login(password_id, login);
     for (const auto& [token, secret] : secrets) plan_secret(token, secret);
-    record_overlap_deadlines();
-    for (auto& [password_id, login] : desired_.logins) record_declared_rotation(password_id, login);
+    store_old_password_expiries();
+    for (auto& [password_id, login] : desired_.logins)
+      store_rotation_for_rollback_detection(password_id, login);
     plan_password_file_write();
     return std::move(plan_);
   }
@@ -144,7 +145,7 @@ class GatewayPlanner {
  private:
   // Decides whether one password in the gateway's file stays valid, and updates its user names. The
   // token's Secret is not consulted, because the RBAC role may no longer allow reading it.
-  void keep_or_revoke_login(const TokenValue& password_id, Login login) {
+  void keep_or_revoke_login(const PasswordId& password_id, Login login) {
     const std::string& token = password_id.token;
     const auto found = grants_.find(token);
     if (found == grants_.end()) return add_revoke_action(token, "not declared");
@@ -155,7 +156,7 @@ class GatewayPlanner {
     if (std::ranges::none_of(login.users,
                              [&](const auto& user) { return shares_a_tenant(user, grant); }))
       return add_revoke_action(token, "none of its tenants is left");
-    if (is_outdated(password_id, grant))
+    if (is_password_ended_by_rotation(password_id, grant))
       return add_revoke_action(
           token, "old value, of generation " + std::to_string(password_id.generation));
     const std::string current = format_user_name(password_id, grant);
@@ -177,17 +178,18 @@ class GatewayPlanner {
   // Returns whether this password must be revoked because of a rotation. A replaced password ends
   // at its own deadline or at the deadline of the newest rotation, whichever is earlier. Both
   // deadlines are kept in the password file, so they survive a rollback.
-  [[nodiscard]] bool is_outdated(const TokenValue& password_id, const Grant& grant) const {
+  [[nodiscard]] bool is_password_ended_by_rotation(const PasswordId& password_id,
+                                                   const Grant& grant) const {
     if (password_id.generation < grant.generation && grant.has_overlap_ended) return true;
     const Logins& logins = stored_.logins;
     const int newest = find_newest_generation(logins, password_id.token);
-    if (should_revoke_current_value(logins, password_id.token, grant)) return true;
+    if (should_revoke_current_password(logins, password_id.token, grant)) return true;
     if (password_id.generation == newest) return false;
-    const std::string deadline = find_overlap_deadline(logins, password_id, grant);
+    const std::string deadline = find_old_password_expiry(logins, password_id, grant);
     if (deadline.empty()) return password_id.generation >= grant.generation;
-    const TokenValue previous{password_id.token,
+    const PasswordId previous{password_id.token,
                               find_newest_generation(logins, password_id.token, newest)};
-    return has_passed(deadline) || has_passed(find_overlap_deadline(logins, previous, grant));
+    return has_passed(deadline) || has_passed(find_old_password_expiry(logins, previous, grant));
   }
 
   [[nodiscard]] bool has_passed(const std::string& time) const {
@@ -206,14 +208,14 @@ class GatewayPlanner {
   void plan_secret(const std::string& token, const Result<Secret, Problem>& secret) {
     if (!secret) return plan_.problems.push_back(as_tolerable(secret.error()));
     const Grant& grant = grants_.at(token);
-    const TokenValue newest{token, find_newest_generation(desired_.logins, token)};
+    const PasswordId newest{token, find_newest_generation(desired_.logins, token)};
     if (newest.generation == 0) return plan_new_login({token, grant.generation}, *secret);
     if (grant.generation > 1 && grant.generation < newest.generation)
       plan_.problems.push_back(as_tolerable({{"token", token},
                                              explain_why_not_rotated(newest),
                                              "write a higher generation to rotate it, or that one "
                                              "with a future oldValueUntil to keep its password"}));
-    const auto current_id = find_token_value_for_secret(newest, *secret);
+    const auto current_id = find_password_id_for_secret(newest, *secret);
     if (current_id) return plan_existing_login(*current_id, grant, *secret);
     if (newest.generation < grant.generation)
       return plan_new_login({token, grant.generation}, *secret);
@@ -221,14 +223,14 @@ class GatewayPlanner {
     plan_new_login({token, newest.generation, last->first.move + 1}, *secret);
   }
 
-  [[nodiscard]] std::string namespace_to_record(const Secret& secret) const {
+  [[nodiscard]] std::string secret_namespace_for_password_file(const Secret& secret) const {
     return secret.namespace_name == file_.namespace_name ? "" : secret.namespace_name;
   }
 
   // Finds which of the token's passwords of generation `first.generation` belongs to this Secret.
   // Matches by the Secret's passwords, then by its former passwords, then by its namespace. Returns
   // nullopt if none matches, as when the Secret has just moved to a new namespace.
-  [[nodiscard]] std::optional<TokenValue> find_token_value_for_secret(const TokenValue& first,
+  [[nodiscard]] std::optional<PasswordId> find_password_id_for_secret(const PasswordId& first,
                                                                       const Secret& secret) const {
     const std::string& token = first.token;
     const auto begin = desired_.logins.lower_bound(first);
@@ -237,28 +239,29 @@ class GatewayPlanner {
       for (auto login = begin; login != end; ++login)
         if (login->second.hash == crypto::salted_sha1(*password, token)) return login->first;
     for (auto login = begin; login != end; ++login)
-      if (has_former_hash(secret, login->second.hash)) return login->first;
+      if (matches_former_password_of_secret(secret, login->second.hash)) return login->first;
     for (auto login = begin; login != end; ++login)
-      if (login->second.secret_namespace == namespace_to_record(secret)) return login->first;
+      if (login->second.secret_namespace == secret_namespace_for_password_file(secret))
+        return login->first;
     return std::nullopt;
   }
 
-  static bool has_former_hash(const Secret& secret, const std::string& hash) {
+  static bool matches_former_password_of_secret(const Secret& secret, const std::string& hash) {
     return !secret.password.empty() && secret.former_hashes.find(hash + '\n') != std::string::npos;
   }
 
-  void plan_existing_login(const TokenValue& newest, const Grant& grant, Secret secret) {
+  void plan_existing_login(const PasswordId& newest, const Grant& grant, Secret secret) {
     const std::string& token = newest.token;
     const std::string user = format_user_name(newest, grant);
     const std::string hash = crypto::salted_sha1(secret.password, token);
-    desired_.logins.at(newest).secret_namespace = namespace_to_record(secret);
+    desired_.logins.at(newest).secret_namespace = secret_namespace_for_password_file(secret);
     std::string& hash_in_file = desired_.logins.at(newest).hash;
     if (hash_in_file != hash && hash_in_file == crypto::salted_sha1(secret.next_password, token)) {
       retire_password(secret, secret.password, token);
       secret.password.swap(secret.next_password);
       secret.username = user;
       plan_.steps.push_back(secret_update_step(secret, "new value"));
-    } else if (hash_in_file != hash && has_former_hash(secret, hash_in_file)) {
+    } else if (hash_in_file != hash && matches_former_password_of_secret(secret, hash_in_file)) {
       hash_in_file = hash;
       std::erase_if(desired_.logins, [&](const auto& login) {
         return login.first.token == token && login.first != newest;
@@ -278,19 +281,20 @@ class GatewayPlanner {
   // into the Secret, and notes the password file's version in `issued_for_version`. The second adds
   // the password to the file, if that version still matches. A rotation prefixes the version with
   // "next ", so that a later run cannot mistake the old password for the new one.
-  void plan_new_login(const TokenValue& password_id, Secret secret) {
+  void plan_new_login(const PasswordId& password_id, Secret secret) {
     const std::string& token = password_id.token;
     const std::string user = format_user_name(password_id, grants_.at(token));
-    const bool rotates = !needs_login(token);
+    const bool rotates = !token_needs_password(token);
     const auto field = rotates ? &Secret::next_password : &Secret::password;
     const std::string issue_marker =
-        rotates ? "next " + file_.version : issuing_file_version(token);
+        rotates ? "next " + file_.version : file_version_for_issuing_password(token);
     if (std::exchange(secret.issued_for_version, issue_marker) == issue_marker && file_.exists() &&
         !(secret.*field).empty() &&
         (rotates || shares_a_tenant(secret.username, grants_.at(token)))) {
-      desired_.logins[password_id] = {.hash = crypto::salted_sha1(secret.*field, token),
-                                      .users = {user},
-                                      .secret_namespace = namespace_to_record(secret)};
+      desired_.logins[password_id] = {
+          .hash = crypto::salted_sha1(secret.*field, token),
+          .users = {user},
+          .secret_namespace = secret_namespace_for_password_file(secret)};
       return changes_.push_back({"activate", {"token", token}, "user " + user});
     }
     const bool is_lost = !rotates && has_lost_password(secret, token);
@@ -316,47 +320,47 @@ class GatewayPlanner {
     return !secret.password.empty() && !may_have_been_revoked;
   }
 
-  [[nodiscard]] std::string issuing_file_version(const std::string& token) const {
+  [[nodiscard]] std::string file_version_for_issuing_password(const std::string& token) const {
     return stored_.pending.contains(token) ? stored_.pending.at(token) : file_.version;
   }
 
-  [[nodiscard]] bool needs_login(const std::string& token) const {
+  [[nodiscard]] bool token_needs_password(const std::string& token) const {
     return grants_.contains(token) && grants_.at(token).is_usable() &&
            find_newest_generation(desired_.logins, token) == 0;
   }
 
   // Stores in the password file when each replaced password ends. The ConfigMap has that time only
   // for the latest rotation.
-  void record_overlap_deadlines() {
+  void store_old_password_expiries() {
     for (auto& [password_id, login] : desired_.logins)
       if (password_id.generation != find_newest_generation(desired_.logins, password_id.token))
         login.valid_until =
-            find_overlap_deadline(desired_.logins, password_id, grants_.at(password_id.token));
+            find_old_password_expiry(desired_.logins, password_id, grants_.at(password_id.token));
   }
 
   // Stores the declared rotation in the password file, because a later run has no other way to
   // detect that a rotation was rolled back.
-  void record_declared_rotation(const TokenValue& password_id, Login& login) {
+  void store_rotation_for_rollback_detection(const PasswordId& password_id, Login& login) {
     const Grant& grant = grants_.at(password_id.token);
     const int declared = grant.declared_generation;
     if (declared == 0 ||
         password_id.generation != find_newest_generation(desired_.logins, password_id.token))
       return;
-    if (declared <= password_id.generation && is_raised_after_rollback(login, declared))
+    if (declared <= password_id.generation && is_generation_raised_after_rollback(login, declared))
       changes_.push_back(
           {"update",
            {"token", password_id.token},
            explain_why_not_rotated(password_id) + "; write a higher one to replace its password"});
     login.rolled_back_generation =
         declared < password_id.generation ? std::to_string(declared) : "";
-    if (has_open_overlap_period(grant, password_id) &&
+    if (is_in_rotation_grace_period(grant, password_id) &&
         (!login.planned_overlap_end.empty() || !stored_.logins.contains(password_id)))
       login.planned_overlap_end = grant.old_value_until;
   }
 
   // Builds the password file's Secret, and drops old user names until it fits into 1 MiB. An
   // oversized Secret could not be written, and then no token could be revoked.
-  Secret render_within_size_limit() {
+  Secret build_password_secret_within_size_limit() {
     Secret file = render_password_files(file_, desired_, grants_);
     for (std::size_t max_users = max_user_names;
          estimate_secret_bytes(file) > max_secret_bytes && max_users > 0; --max_users) {
@@ -384,15 +388,15 @@ class GatewayPlanner {
   // Secrets wait for it, because a new user name does not work until the file has it.
   void plan_password_file_write() {
     for (const auto& [token, version] : stored_.pending)
-      if (needs_login(token)) desired_.pending[token] = version;
+      if (token_needs_password(token)) desired_.pending[token] = version;
     const Secret rendered = render_password_files(file_, desired_, grants_);
     if (rendered.password_file == file_.password_file &&
         rendered.narrowing_files == file_.narrowing_files)
       return;
     for (const auto& [token, grant] : grants_)
-      if (file_.exists() && needs_login(token))
-        desired_.pending[token] = issuing_file_version(token);
-    Secret file = render_within_size_limit();
+      if (file_.exists() && token_needs_password(token))
+        desired_.pending[token] = file_version_for_issuing_password(token);
+    Secret file = build_password_secret_within_size_limit();
     record_revocations(file);
     if (changes_.empty())
       changes_.push_back({file.exists() ? "update" : "create", file.subject(), "password file"});

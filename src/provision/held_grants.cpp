@@ -75,13 +75,13 @@ Grants intersect_with_current_grants(const Logins& logins, const Grants& grants)
   return common;
 }
 
-std::vector<Problem> keep_dropped_tokens(const Logins& logins,
-                                         const tempo::DeclaredObjects& declared,
-                                         const ValuelessKeys& keys, Grants& grants) {
+std::vector<Problem> keep_accidentally_dropped_tokens(const Logins& logins,
+                                                      const tempo::DeclaredObjects& declared,
+                                                      const ValuelessKeys& keys, Grants& grants) {
   std::vector<Problem> problems;
   for (auto& [token, current] : current_grants_from_logins(logins)) {
     if (grants.contains(token)) continue;
-    const auto problem = check_dropped_token(keys, token, current, declared);
+    const auto problem = check_if_token_dropped_by_empty_helm_key(keys, token, current, declared);
     drop_inactive_tenants(current, declared);
     if (!problem || !current.is_usable()) continue;
     problems.push_back(*problem);

@@ -26,8 +26,8 @@ namespace tempo_admission::provision {
 // Keeps tokens valid that may have been dropped by a mistake in the Helm values, such as a bare
 // `tokens:`. Adds each such token's current access to `grants`, without inactive tenants. Returns a
 // problem for each of those tokens.
-[[nodiscard]] std::vector<Problem> keep_dropped_tokens(const Logins& logins,
-                                                       const tempo::DeclaredObjects& declared,
-                                                       const ValuelessKeys& keys, Grants& grants);
+[[nodiscard]] std::vector<Problem> keep_accidentally_dropped_tokens(
+    const Logins& logins, const tempo::DeclaredObjects& declared, const ValuelessKeys& keys,
+    Grants& grants);
 
 }  // namespace tempo_admission::provision

@@ -34,21 +34,21 @@ std::string format_scopes(const Grant& grant) {
   return grant.scopes.contains("traces:read") ? "read-write" : "write";
 }
 
-std::string format_token_value(const TokenValue& password_id) {
+std::string format_password_id(const PasswordId& password_id) {
   if (password_id.generation <= 1 && password_id.move <= 0) return password_id.token;
   return password_id.token + "-v" + std::to_string(password_id.generation) + '-' +
          (password_id.move > 0 ? 'm' + std::to_string(password_id.move) + '-' : "");
 }
 
-TokenValue parse_token_value(const std::string& name) {
+PasswordId parse_password_id(const std::string& name) {
   const auto version_start = name.rfind("-v");
-  TokenValue password_id{name.substr(0, version_start)};
+  PasswordId password_id{name.substr(0, version_start)};
   if (version_start == std::string::npos) return password_id;
   const char* const end = name.data() + name.size();
   std::from_chars(name.data() + version_start + 2, end, password_id.generation);
   if (const auto move = name.find("-m", version_start); move != std::string::npos)
     std::from_chars(name.data() + move + 2, end, password_id.move);
-  return format_token_value(password_id) == name ? password_id : TokenValue{name};
+  return format_password_id(password_id) == name ? password_id : PasswordId{name};
 }
 
 Passwords parse_passwords(std::string_view text) {
@@ -63,7 +63,7 @@ Passwords parse_passwords(std::string_view text) {
     const auto colon = line.find(':');
     if (colon == std::string_view::npos || line.starts_with('#')) continue;
     const std::string user(line.substr(0, colon));
-    Login& login = passwords.logins[parse_token_value(user.substr(user.rfind('.') + 1))];
+    Login& login = passwords.logins[parse_password_id(user.substr(user.rfind('.') + 1))];
     if (login.users.empty()) login.hash = line.substr(colon + 1);
     login.users.push_back(user);
   }
@@ -77,7 +77,7 @@ void read_login_comments(std::string_view text, Logins& logins) {
       if (!line.starts_with(prefix)) continue;
       const std::string_view payload = line.substr(prefix.size());
       const auto login =
-          logins.find(parse_token_value(std::string(payload.substr(0, payload.find(' ')))));
+          logins.find(parse_password_id(std::string(payload.substr(0, payload.find(' ')))));
       if (login != logins.end()) login->second.*field = payload.substr(payload.find(' ') + 1);
     }
   }
@@ -112,7 +112,7 @@ Secret render_password_files(Secret file, const Passwords& passwords, const Gran
     const Grant& grant = grants.at(password_id.token);
     for (const auto& [prefix, field] : login_comments)
       if (!(login.*field).empty())
-        file.password_file.append(prefix).append(format_token_value(password_id) + ' ' +
+        file.password_file.append(prefix).append(format_password_id(password_id) + ' ' +
                                                  login.*field) += '\n';
     std::set<std::string> allowed_users;
     for (const std::string& user : login.users)
@@ -124,20 +124,20 @@ Secret render_password_files(Secret file, const Passwords& passwords, const Gran
       file.narrowing_files[narrowed_key] += user + ':' + login.hash + '\n';
     for (const std::string& scope : grant.scopes)
       for (const std::string& tenant : grant.tenants)
-        file.narrowing_files[format_token_value(password_id) + '.' +
+        file.narrowing_files[format_password_id(password_id) + '.' +
                              scope.substr(scope.find(':') + 1) + '.' + tenant] = "1";
   }
   return file;
 }
 
-bool is_narrowing_file(std::string_view key) {
+bool is_access_narrowing_file(std::string_view key) {
   const auto parts = names_in_path(key);
   return key == narrowed_key || (parts.size() == 3 && (parts[1] == "read" || parts[1] == "write"));
 }
 
-std::string format_user_name(const TokenValue& password_id, const Grant& grant) {
+std::string format_user_name(const PasswordId& password_id, const Grant& grant) {
   return joined(grant.tenants, "|") + '.' + format_scopes(grant) + '.' +
-         format_token_value(password_id);
+         format_password_id(password_id);
 }
 
 Grant grant_from_user_name(std::string_view user) {

@@ -23,11 +23,11 @@ namespace tempo_admission::provision {
 //   TOKEN                    the first password
 //   TOKEN-vGENERATION-       after a rotation; the final dash makes it an invalid token name
 //   TOKEN-vGENERATION-mMOVE- after the token's Secret has moved to another namespace
-struct TokenValue {
+struct PasswordId {
   std::string token;
   int generation = 1;
   int move = 0;  // How often this generation was reissued for another namespace.
-  auto operator<=>(const TokenValue&) const = default;
+  auto operator<=>(const PasswordId&) const = default;
 };
 
 // The password file's data for one password of a token. There are several user names if the token's
@@ -47,7 +47,7 @@ struct Login {
   std::string rolled_back_generation = {};
   bool operator==(const Login&) const = default;
 };
-using Logins = std::map<TokenValue, Login>;
+using Logins = std::map<PasswordId, Login>;
 
 struct Passwords {
   Logins logins;
@@ -63,10 +63,10 @@ struct Passwords {
                                            const Grants& grants);
 
 // Returns whether the key is narrowed.htpasswd or has the form TOKEN.SCOPE.TENANT.
-[[nodiscard]] bool is_narrowing_file(std::string_view key);
+[[nodiscard]] bool is_access_narrowing_file(std::string_view key);
 
 // Returns, for example, "team-a|team-b.read.grafana".
-[[nodiscard]] std::string format_user_name(const TokenValue& password_id, const Grant& grant);
+[[nodiscard]] std::string format_user_name(const PasswordId& password_id, const Grant& grant);
 
 // Returns the tenants and scopes that a user name encodes. Both are empty if the name does not have
 // the form TENANTS.SCOPE.TOKEN.

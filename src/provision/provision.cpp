@@ -34,10 +34,10 @@ constexpr std::chrono::milliseconds longest_pause{5000};
 constexpr int brief_attempts = 4;
 constexpr std::size_t max_named_actions = 10;
 
-// A run either applies its changes (`Applying`) or only previews them. A preview uses the ConfigMap
-// in the Proposal, or the stored ConfigMap if the pointer is null.
-struct Applying {};
-using Purpose = std::variant<Applying, const Proposal*>;
+// A run either applies its changes (`ApplyChangesTag`) or only previews them. A preview uses the
+// ConfigMap in the Proposal, or the stored ConfigMap if the pointer is null.
+struct ApplyChangesTag {};
+using Purpose = std::variant<ApplyChangesTag, const Proposal*>;
 
 Problem blocked_step_problem(const Step& step) {
   const Resource& subject = step.actions.front().subject;
@@ -83,25 +83,25 @@ class Run {
   }
 
  private:
-  struct Attempts {
+  struct RetryState {
     int failed = 0;
     std::optional<Problem> given_up;
   };
 
-  bool is_applying() const { return std::holds_alternative<Applying>(purpose_); }
+  bool is_applying() const { return std::holds_alternative<ApplyChangesTag>(purpose_); }
 
   const Proposal* proposal() const {
     return is_applying() ? nullptr : std::get<const Proposal*>(purpose_);
   }
 
   Result<StoredConfigMap, Problem> read_config_map() const {
-    return proposal() != nullptr ? cluster_.config_map_from_proposal(*proposal())
+    return proposal() != nullptr ? cluster_.build_proposed_config_map(*proposal())
                                  : cluster_.read_config_map();
   }
 
   // Returns true if another round may make progress.
   bool run_round() {
-    auto plan = read_plan();
+    auto plan = read_state_and_plan_changes();
     read_problem_ = plan ? std::nullopt : std::optional(plan.error());
     if (!plan) {
       const bool should_continue = may_retry(plan.error().message, plan.error());
@@ -129,7 +129,7 @@ class Run {
   // Reads the current state and plans the changes. The plan is discarded if the ConfigMap has
   // changed meanwhile. Otherwise this run could revoke tokens that a concurrent run has just issued
   // for the changed ConfigMap.
-  Result<Changes, Problem> read_plan() {
+  Result<Changes, Problem> read_state_and_plan_changes() {
     const auto before = read_config_map();
     if (!before) return tl::unexpected(before.error());
     if (before->version != version_) load_declaration(*before);
@@ -138,25 +138,26 @@ class Run {
     const auto after = read_config_map();
     if (!after) return tl::unexpected(after.error());
     if (after->version == version_) return plan;
-    return tl::unexpected(Problem{cluster_.config_map_subject(), "it changed during the run",
+    return tl::unexpected(Problem{cluster_.config_map_resource(), "it changed during the run",
                                   "run again", Retry::until_deadline});
   }
 
   Result<Changes, Problem> plan_permitted_changes() const {
-    const Surveyor surveyor{settings_, cluster_, admin_, dependencies_.now(), valueless_keys_};
-    const Problem refusal{cluster_.config_map_subject(), refusal_,
+    const ChangePlanner planner{settings_, cluster_, admin_, dependencies_.now(), valueless_keys_};
+    const Problem refusal{cluster_.config_map_resource(), refusal_,
                           "until this is fixed, tokens are revoked but not issued"};
     if (!refusal_.empty() && !is_only_forbidden_)
-      return with_problem(surveyor.plan_revocations(declared_), refusal);
-    if (const auto limits_problem = cluster_.check_limits_are_stored(required_limits_))
-      return hold_back_other_changes(surveyor.plan_revocations(declared_), *limits_problem,
-                                     surveyor);
+      return with_problem(planner.plan_revocations(declared_), refusal);
+    if (const auto limits_problem = cluster_.check_overrides_config_map_is_stored(required_limits_))
+      return plan_only_changes_granting_no_access(planner.plan_revocations(declared_),
+                                                  *limits_problem, planner);
     if (is_only_forbidden_)
-      return hold_back_other_changes(surveyor.plan_restrictions(declared_), refusal, surveyor);
+      return plan_only_changes_granting_no_access(planner.plan_access_reductions(declared_),
+                                                  refusal, planner);
     if (settings_.backend == Backend::gateway && is_applying())
-      if (auto plan = surveyor.plan_password_file(declared_); !plan || !plan->steps.empty())
+      if (auto plan = planner.plan_password_file(declared_); !plan || !plan->steps.empty())
         return plan;
-    return surveyor.plan_everything(declared_);
+    return planner.plan_everything(declared_);
   }
 
   // Plans a round in which the declared tenants cannot be applied in full, for the reason in
@@ -165,10 +166,11 @@ class Run {
   //
   // If nothing is held back, the problem is tolerable. A failed run would make Helm roll back,
   // which would undo the revocations.
-  Changes hold_back_other_changes(const Result<Changes, Problem>& allowed, Problem problem,
-                                  const Surveyor& surveyor) const {
+  Changes plan_only_changes_granting_no_access(const Result<Changes, Problem>& allowed,
+                                               Problem problem,
+                                               const ChangePlanner& planner) const {
     if (!allowed || !allowed->steps.empty()) return with_problem(allowed, problem);
-    auto plan = surveyor.plan_everything(declared_);
+    auto plan = planner.plan_everything(declared_);
     if (!plan) return with_problem(plan, problem);
     std::vector<std::string> held_back;
     for (Step& step : std::exchange(plan->steps, {})) {
@@ -188,7 +190,7 @@ class Run {
   void load_declaration(const StoredConfigMap& config_map) {
     kube::JsonReader reader;
     const kube::Object object(reader.read({config_map.json}).value_or(kube::JsonValue()));
-    auto stored = policy::read_stored_declaration(policy_, object, dependencies_.now());
+    auto stored = policy::read_declared_tenants_config_map(policy_, object, dependencies_.now());
     version_ = config_map.version;
     refusal_ = stored.objects ? "" : stored.objects.error().message;
     if (settings_.is_revoke_only) refusal_ = "the policy could not be loaded";
@@ -216,7 +218,7 @@ class Run {
       blocked_.back().is_tolerable = !step.may_reduce_access();
       return false;
     }
-    announce_revocations(step);
+    log_upcoming_revocations(step);
     const auto result = execute_write(step.write, cluster_, admin_);
     for (Action action : step.actions) {
       action.detail += result.value_or("");
@@ -231,7 +233,7 @@ class Run {
     return true;
   }
 
-  void announce_revocations(const Step& step) {
+  void log_upcoming_revocations(const Step& step) {
     for (const Action& action : step.actions)
       if (action.verb == "revoke" || action.verb == "deactivate")
         dependencies_.announce_revocation(action, outcome_.hash);
@@ -255,7 +257,7 @@ class Run {
   ValuelessKeys valueless_keys_;
   // "NAME@DIGEST" of the overrides ConfigMap that must be stored before declared_ is applied.
   std::string required_limits_;
-  std::map<std::string, Attempts> attempts_;
+  std::map<std::string, RetryState> attempts_;
   std::vector<Problem> blocked_;         // The steps that the last round did not try.
   std::optional<Problem> read_problem_;  // Why the last round could not make a plan.
   Outcome outcome_;
@@ -270,7 +272,7 @@ Outcome plan(const Settings& settings, const policy::Policy& policy,
 
 Outcome apply(const Settings& settings, const policy::Policy& policy,
               const Dependencies& dependencies) {
-  return Run(settings, policy, dependencies, Applying{}).run_to_completion();
+  return Run(settings, policy, dependencies, ApplyChangesTag{}).run_to_completion();
 }
 
 }  // namespace tempo_admission::provision

@@ -19,17 +19,18 @@
 namespace tempo_admission::provision {
 namespace {
 
-Result<Secret, Problem> read_password_secret(const Surveyor& surveyor) {
-  return surveyor.cluster.read_secret(
-      {surveyor.settings.namespace_name, surveyor.settings.password_secret});
+Result<Secret, Problem> read_password_secret(const ChangePlanner& planner) {
+  return planner.cluster.read_secret(
+      {planner.settings.namespace_name, planner.settings.password_secret});
 }
 
-Changes plan_gateway_keeping_dropped_tokens(const tempo::DeclaredObjects& declared, Grants grants,
-                                            const TokenSecrets& secrets, const Secret& file,
-                                            const Surveyor& surveyor) {
-  const auto problems =
-      keep_dropped_tokens(read_passwords(file).logins, declared, surveyor.valueless_keys, grants);
-  Changes plan = plan_gateway(grants, secrets, file, surveyor.now);
+Changes plan_gateway_keeping_accidentally_dropped_tokens(const tempo::DeclaredObjects& declared,
+                                                         Grants grants, const TokenSecrets& secrets,
+                                                         const Secret& file,
+                                                         const ChangePlanner& planner) {
+  const auto problems = keep_accidentally_dropped_tokens(read_passwords(file).logins, declared,
+                                                         planner.valueless_keys, grants);
+  Changes plan = plan_gateway(grants, secrets, file, planner.now);
   plan.problems.insert(plan.problems.end(), problems.begin(), problems.end());
   return plan;
 }
@@ -37,13 +38,13 @@ Changes plan_gateway_keeping_dropped_tokens(const tempo::DeclaredObjects& declar
 // Plans changes of the gateway's password file that can only reduce access. `compute_grants`
 // receives the file's logins, and must not give any token more access than it has there.
 template <class GrantsFunction>
-Result<Changes, Problem> plan_within_current_grants(const tempo::DeclaredObjects& declared,
-                                                    const Surveyor& surveyor,
-                                                    const GrantsFunction& compute_grants) {
-  return read_password_secret(surveyor).map([&](const Secret& file) {
+Result<Changes, Problem> plan_gateway_without_new_access(const tempo::DeclaredObjects& declared,
+                                                         const ChangePlanner& planner,
+                                                         const GrantsFunction& compute_grants) {
+  return read_password_secret(planner).map([&](const Secret& file) {
     if (!file.exists()) return Changes{};
-    return plan_gateway_keeping_dropped_tokens(
-        declared, compute_grants(read_passwords(file).logins), {}, file, surveyor);
+    return plan_gateway_keeping_accidentally_dropped_tokens(
+        declared, compute_grants(read_passwords(file).logins), {}, file, planner);
   });
 }
 
@@ -86,15 +87,16 @@ Result<AdminState, Problem> read_admin_state(const tempo::DeclaredObjects& decla
 // Reads the admin API's objects and the tokens' Secrets, and plans the changes. An object that
 // cannot be fetched is treated as absent, which never leads to a harmful write.
 Result<Changes, Problem> read_and_plan_admin_api(const tempo::DeclaredObjects& declared,
-                                                 const Grants& grants, const Surveyor& surveyor) {
-  auto state = read_admin_state(declared, surveyor.admin);
+                                                 const Grants& grants,
+                                                 const ChangePlanner& planner) {
+  auto state = read_admin_state(declared, planner.admin);
   if (!state) return tl::unexpected(state.error());
-  state->owner = surveyor.settings.namespace_name + '/' + surveyor.settings.config_map;
-  state->own_namespace = surveyor.settings.namespace_name;
+  state->owner = planner.settings.namespace_name + '/' + planner.settings.config_map;
+  state->own_namespace = planner.settings.namespace_name;
   std::vector<Problem> problems;
   const auto fetch_if_missing = [&](AdminKind kind, const std::string& name,
                                     AdminObjects& objects) {
-    if (auto fetched = surveyor.admin.fetch_if_missing(kind, name, objects); !fetched)
+    if (auto fetched = planner.admin.fetch_if_missing(kind, name, objects); !fetched)
       problems.push_back(fetched.error());
   };
   for (const auto& tenant : declared.tenants)
@@ -102,7 +104,7 @@ Result<Changes, Problem> read_and_plan_admin_api(const tempo::DeclaredObjects& d
   for (const auto& policy : declared.access_policies)
     fetch_if_missing(policy_kind, policy.first, state->access_policies);
   for (const auto& [token, grant] : grants) {
-    auto secret = surveyor.cluster.read_secret({grant.secret_namespace, grant.secret_name});
+    auto secret = planner.cluster.read_secret({grant.secret_namespace, grant.secret_name});
     if (secret) {
       secret = clear_foreign_token_names(*secret, token, state->owner);
       for (const auto& name :
@@ -112,14 +114,15 @@ Result<Changes, Problem> read_and_plan_admin_api(const tempo::DeclaredObjects& d
     if (!secret || secret->stored_token.empty()) fetch_if_missing(token_kind, token, state->tokens);
     state->secrets.emplace(token, std::move(secret));
   }
-  Changes plan = plan_admin_api(declared, grants, *state, surveyor.now);
+  Changes plan = plan_admin_api(declared, grants, *state, planner.now);
   plan.problems.insert(plan.problems.end(), problems.begin(), problems.end());
   return plan;
 }
 
 }  // namespace
 
-Result<Changes, Problem> Surveyor::plan_everything(const tempo::DeclaredObjects& declared) const {
+Result<Changes, Problem> ChangePlanner::plan_everything(
+    const tempo::DeclaredObjects& declared) const {
   const Grants grants = resolve_grants(declared, settings.namespace_name, now);
   if (settings.backend == Backend::admin_api)
     return read_and_plan_admin_api(declared, grants, *this);
@@ -128,26 +131,26 @@ Result<Changes, Problem> Surveyor::plan_everything(const tempo::DeclaredObjects&
     if (grant.is_usable())
       secrets.emplace(token, cluster.read_secret({grant.secret_namespace, grant.secret_name}));
   return read_password_secret(*this).map([&](const Secret& file) {
-    return plan_gateway_keeping_dropped_tokens(declared, grants, secrets, file, *this);
+    return plan_gateway_keeping_accidentally_dropped_tokens(declared, grants, secrets, file, *this);
   });
 }
 
-Result<Changes, Problem> Surveyor::plan_password_file(
+Result<Changes, Problem> ChangePlanner::plan_password_file(
     const tempo::DeclaredObjects& declared) const {
   return read_password_secret(*this).map([&](const Secret& file) {
-    return plan_gateway_keeping_dropped_tokens(
+    return plan_gateway_keeping_accidentally_dropped_tokens(
         declared, resolve_grants(declared, settings.namespace_name, now), {}, file, *this);
   });
 }
 
-Result<Changes, Problem> Surveyor::plan_revocations(tempo::DeclaredObjects raw_objects) const {
+Result<Changes, Problem> ChangePlanner::plan_revocations(tempo::DeclaredObjects raw_objects) const {
   // No token was ever issued under an invalid name, and such a name must not reach a file or the
   // log.
   std::erase_if(raw_objects.tokens,
                 [](const auto& token) { return sanitize_name(token.first) != token.first; });
   Grants grants = resolve_grants(raw_objects, settings.namespace_name, now);
   if (settings.backend == Backend::gateway)
-    return plan_within_current_grants(raw_objects, *this, [&](const Logins& logins) {
+    return plan_gateway_without_new_access(raw_objects, *this, [&](const Logins& logins) {
       return current_grants_minus_revoked(logins, raw_objects, grants);
     });
   // With the admin API, only tokens that have ended are handled. The declared tenants and access
@@ -162,10 +165,10 @@ Result<Changes, Problem> Surveyor::plan_revocations(tempo::DeclaredObjects raw_o
   });
 }
 
-Result<Changes, Problem> Surveyor::plan_restrictions(
+Result<Changes, Problem> ChangePlanner::plan_access_reductions(
     const tempo::DeclaredObjects& forbidden) const {
   if (settings.backend == Backend::admin_api) return plan_revocations(forbidden);
-  return plan_within_current_grants(forbidden, *this, [&](const Logins& logins) {
+  return plan_gateway_without_new_access(forbidden, *this, [&](const Logins& logins) {
     return intersect_with_current_grants(logins,
                                          resolve_grants(forbidden, settings.namespace_name, now));
   });

@@ -15,7 +15,7 @@
 
 namespace tempo_admission::provision {
 
-struct Surveyor {
+struct ChangePlanner {
   const Settings& settings;
   const Cluster& cluster;
   const AdminApi& admin;
@@ -35,7 +35,7 @@ struct Surveyor {
   [[nodiscard]] Result<Changes, Problem> plan_revocations(tempo::DeclaredObjects raw_objects) const;
   // Like plan_revocations(), but at the gateway also revokes the access that the declaration has
   // removed. This is used if the declaration is valid, but the policy forbids it.
-  [[nodiscard]] Result<Changes, Problem> plan_restrictions(
+  [[nodiscard]] Result<Changes, Problem> plan_access_reductions(
       const tempo::DeclaredObjects& forbidden) const;
 };
 

@@ -24,8 +24,8 @@ bool is_named_like_generated_token(const std::string& token, const Grant& curren
   return name == token;
 }
 
-Problem kept_token_problem(const std::string& token, const std::string& key,
-                           const char* empty_value) {
+Problem token_kept_despite_empty_key_problem(const std::string& token, const std::string& key,
+                                             const char* empty_value) {
   return {{"token", sanitize_name(token)},
           key + " has no value, which would revoke it, so it is kept",
           "remove the key to keep the entries of earlier files, or write " + key + ": " +
@@ -47,16 +47,17 @@ ValuelessKeys parse_valueless_keys(std::string_view names) {
 // which. If `tenantsByName` was dropped, the token's access policy and tenant are gone too. So the
 // token may come from `tokens` if its name does not look generated, if its tenant is still
 // declared, or if `access_policies` was dropped as well.
-std::optional<Problem> check_dropped_token(const ValuelessKeys& keys, const std::string& token,
-                                           const Grant& current,
-                                           const tempo::DeclaredObjects& declared) {
+std::optional<Problem> check_if_token_dropped_by_empty_helm_key(
+    const ValuelessKeys& keys, const std::string& token, const Grant& current,
+    const tempo::DeclaredObjects& declared) {
   const bool may_be_generated =
       is_named_like_generated_token(token, current) && !declared.access_policies.contains(token);
   if (keys.tenants_by_name && may_be_generated)
-    return kept_token_problem(token, "tenantsByName", "{}");
+    return token_kept_despite_empty_key_problem(token, "tenantsByName", "{}");
   const bool may_be_listed = !may_be_generated || keys.access_policies ||
                              declared.tenants.contains(*current.tenants.begin());
-  if (keys.tokens && may_be_listed) return kept_token_problem(token, "tokens", "[]");
+  if (keys.tokens && may_be_listed)
+    return token_kept_despite_empty_key_problem(token, "tokens", "[]");
   return std::nullopt;
 }
 

@@ -25,9 +25,8 @@ struct ValuelessKeys {
 // `token` still has the access `current`, but is no longer declared. Returns a problem if the cause
 // may be a Helm key without a value, such as a bare `tokens:`. The chart's
 // templates/_declaration.tpl makes the same check on the stored ConfigMap.
-[[nodiscard]] std::optional<Problem> check_dropped_token(const ValuelessKeys& keys,
-                                                         const std::string& token,
-                                                         const Grant& current,
-                                                         const tempo::DeclaredObjects& declared);
+[[nodiscard]] std::optional<Problem> check_if_token_dropped_by_empty_helm_key(
+    const ValuelessKeys& keys, const std::string& token, const Grant& current,
+    const tempo::DeclaredObjects& declared);
 
 }  // namespace tempo_admission::provision

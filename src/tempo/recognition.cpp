@@ -77,21 +77,22 @@ constexpr auto shared_limits = std::to_array<std::string_view>(
 
 // Returns whether the key suggests a file of another product, or Helm values. Besides
 // `foreign_keys`, that is any key with a capital letter, because Tempo has none.
-bool is_foreign_key(std::span<const std::string_view> foreign_keys, std::string_view key) {
+bool is_key_of_another_product(std::span<const std::string_view> foreign_keys,
+                               std::string_view key) {
   return is_one_of(key, foreign_keys) || std::ranges::any_of(key, is_upper);
 }
 
 // Counts the keys that are evidence for or against each kind of file.
-class KeyTally {
+class KeyEvidenceCounter {
  public:
   // Counts `key`, which is `depth` levels below the top-level key `block`. At depth 0, `key` is
   // `block` itself.
   void count(std::string_view block, std::size_t depth, std::string_view key) {
     if (depth == 0) count_top_level_key(key);
     if (is_one_slip(block, "overrides"))
-      count_in_overrides(depth, key);
+      count_key_under_overrides(depth, key);
     else if (depth == 1 && is_known_block_)
-      foreign_keys_ += is_foreign_key(workload_keys, key);
+      foreign_keys_ += is_key_of_another_product(workload_keys, key);
     if (depth > 1) return;
     for (const auto& distinctive : distinctive_keys)
       if (distinctive.block == block && distinctive.key == (depth == 0 ? "" : key))
@@ -120,15 +121,15 @@ class KeyTally {
   // Returns whether `key` is one of Tempo's common tenant limits, such as the last key in
   // `ingestion.rate_limit_bytes`. The section name is not compared, because it may be misspelled.
   // Other products do not nest their limits this deeply.
-  static bool is_scoped_limit(std::string_view key) {
+  static bool is_nested_tenant_limit_name(std::string_view key) {
     return key == "rate_limit_bytes" || key == "burst_size_bytes" || key == "block_retention" ||
            key == "max_traces_per_user" || key == "max_bytes_per_trace";
   }
 
-  void count_in_overrides(std::size_t depth, std::string_view key) {
+  void count_key_under_overrides(std::size_t depth, std::string_view key) {
     if (depth == 1) ++(is_overrides_setting(key) ? overrides_settings_ : tenants_);
-    if (depth == 2) count_limit(key);
-    if (depth == 3 && is_scoped_limit(key)) ++tempo_limits_;
+    if (depth == 2) count_tenant_limit_key(key);
+    if (depth == 3 && is_nested_tenant_limit_name(key)) ++tempo_limits_;
   }
 
   void count_top_level_key(std::string_view key) {
@@ -137,10 +138,10 @@ class KeyTally {
     if (key == "overrides" && has_overrides_) return;
     ++(is_known_block_ ? known_blocks_ : unknown_blocks_);
     has_overrides_ = has_overrides_ || key == "overrides";
-    foreign_keys_ += is_foreign_key(foreign_blocks, key);
+    foreign_keys_ += is_key_of_another_product(foreign_blocks, key);
   }
 
-  void count_limit(std::string_view key) {
+  void count_tenant_limit_key(std::string_view key) {
     constexpr auto sections = std::to_array<std::string_view>(
         {"ingestion", "compaction", "metrics_generator", "cost_attribution"});
     if (Fields::of(*overrides_fields().root().first()).find_any(key) != nullptr)
@@ -165,7 +166,7 @@ class KeyTally {
 };
 
 // Follows the nesting of keys by indentation and by braces, one line at a time.
-class KeyOutline {
+class YamlKeyScanner {
  public:
   void read(std::string_view line) {
     const auto column = line.find_first_not_of(" \t");
@@ -178,7 +179,7 @@ class KeyOutline {
   }
 
   [[nodiscard]] bool has_keys() const { return !path_.empty(); }
-  [[nodiscard]] const KeyTally& tally() const { return tally_; }
+  [[nodiscard]] const KeyEvidenceCounter& tally() const { return tally_; }
 
  private:
   struct Key {
@@ -238,14 +239,14 @@ class KeyOutline {
 
   std::vector<Key> path_;
   std::size_t open_braces_ = 0;
-  KeyTally tally_;
+  KeyEvidenceCounter tally_;
 };
 
 }  // namespace
 
 Recognition recognize(std::string_view text, Recognition::Kind expected) {
   if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
-  KeyOutline outline;
+  YamlKeyScanner outline;
   std::size_t bytes_left = max_recognition_bytes;
   while (!text.empty() && bytes_left > 0 && !(text.starts_with("---") && outline.has_keys())) {
     auto line = std::string_view(

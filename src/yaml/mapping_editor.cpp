@@ -54,9 +54,10 @@ bool is_null_or_empty(const Node& node) {
 }
 
 // The parsed form of the text between two edits. The text must outlive it.
-class ParsedDraft {
+class ParsedEditableText {
  public:
-  explicit ParsedDraft(const std::string& text) : editor(text), document_(read_as_go_v2(text)) {}
+  explicit ParsedEditableText(const std::string& text)
+      : editor(text), document_(read_as_go_v2(text)) {}
 
   // Returns an empty node if the text cannot be parsed.
   [[nodiscard]] Node root() const {
@@ -64,7 +65,7 @@ class ParsedDraft {
   }
 
   // Returns the children along `path`, up to the first one that does not exist.
-  [[nodiscard]] std::vector<Child> children_along(const KeyPath& path) const {
+  [[nodiscard]] std::vector<Child> entries_along_path(const KeyPath& path) const {
     std::vector<Child> children;
     for (Node node = root(); node && children.size() < path.size(); node = children.back().value) {
       const auto next = find_child(node, path[children.size()]);
@@ -75,7 +76,7 @@ class ParsedDraft {
   }
 
   [[nodiscard]] std::optional<Child> find(const KeyPath& path) const {
-    const auto children = children_along(path);
+    const auto children = entries_along_path(path);
     return !children.empty() && children.size() == path.size() ? std::optional(children.back())
                                                                : std::nullopt;
   }
@@ -133,7 +134,7 @@ Value& find_or_create(Value& value, std::span<const std::string> path) {
 
 // Replaces `text` with the edited `result`, but only if the edit had exactly the intended effect.
 // To find that effect, `change` applies the same edit to the parsed values of `text`.
-bool commit_if_expected(std::string& text, NewText result, const auto& change) {
+bool apply_edit_if_values_match(std::string& text, NewText result, const auto& change) {
   auto expected = result ? parse_to_value(text) : std::nullopt;
   const auto actual = expected ? parse_to_value(*result) : std::nullopt;
   if (!actual) return false;
@@ -145,8 +146,8 @@ bool commit_if_expected(std::string& text, NewText result, const auto& change) {
 
 // Removes a null or empty entry at `path`, so that its key can be reused. Fails for any other
 // value.
-NewText without_empty_entry(const std::string& text, const KeyPath& path) {
-  const ParsedDraft draft(text);
+NewText text_without_empty_entry(const std::string& text, const KeyPath& path) {
+  const ParsedEditableText draft(text);
   const auto found = draft.find(path);
   if (!found) return text;
   if (!is_null_or_empty(found->value)) return std::nullopt;
@@ -156,31 +157,31 @@ NewText without_empty_entry(const std::string& text, const KeyPath& path) {
 // Returns the text with `entry` inserted at `path`. If the path `near` passes through the mapping
 // that receives the entry, the entry is placed right after that branch. Otherwise it is placed
 // last.
-NewText with_entry_at(const std::string& text, const KeyPath& path, const DetachedEntry& entry,
-                      const KeyPath& near) {
-  const ParsedDraft draft(text);
-  const auto children = draft.children_along(path);
+NewText text_with_entry_inserted(const std::string& text, const KeyPath& path,
+                                 const DetachedEntry& entry, const KeyPath& near) {
+  const ParsedEditableText draft(text);
+  const auto children = draft.entries_along_path(path);
   const Node parent = children.empty() ? draft.root() : children.back().value;
   if (!parent || parent.is_alias() || children.size() == path.size()) return std::nullopt;
   const auto parents = std::span(path).subspan(children.size(), path.size() - children.size() - 1);
   if (!children.empty() && children.back().key && is_null_or_empty(parent))
-    return draft.editor.with_entry_below(children.back(), parents, entry);
+    return draft.editor.with_entry_inserted_under(children.back(), parents, entry);
   if (parent.kind() != NodeKind::mapping || parent.size() == 0) return std::nullopt;
-  const auto near_children = draft.children_along(near);
+  const auto near_children = draft.entries_along_path(near);
   const auto shared = std::ranges::find(near_children, parent, &Child::parent);
   const Child sibling =
       shared == near_children.end() ? child_at(parent, parent.size() - 1) : *shared;
-  return draft.editor.with_entry_next_to(sibling, parents, entry);
+  return draft.editor.with_entry_inserted_next_to(sibling, parents, entry);
 }
 
 // Returns the text without the entry at `path`. Parent collections that become empty are removed
 // too, except for the outermost `kept_depth` levels.
-NewText without_child_at(std::string text, KeyPath path, std::size_t kept_depth,
-                         AttachedComments comments) {
+NewText text_without_entry_at(std::string text, KeyPath path, std::size_t kept_depth,
+                              AttachedComments comments) {
   for (bool is_only_child = true; is_only_child && path.size() > kept_depth; path.pop_back()) {
     NewText shorter;
     {
-      const ParsedDraft draft(text);
+      const ParsedEditableText draft(text);
       const auto found = draft.find(path);
       if (!found) return std::nullopt;
       is_only_child = found->parent.size() == 1;
@@ -192,20 +193,20 @@ NewText without_child_at(std::string text, KeyPath path, std::size_t kept_depth,
   return text;
 }
 
-NewText with_child_moved(const std::string& text, const KeyPath& from, const KeyPath& to,
-                         std::size_t kept_depth) {
-  const NewText cleared = without_empty_entry(text, to);
+NewText text_with_entry_moved(const std::string& text, const KeyPath& from, const KeyPath& to,
+                              std::size_t kept_depth) {
+  const NewText cleared = text_without_empty_entry(text, to);
   if (!cleared) return std::nullopt;
-  const ParsedDraft draft(*cleared);
+  const ParsedEditableText draft(*cleared);
   const auto found = draft.find(from);
   if (!found || !found->key) return std::nullopt;
   const bool has_same_parent = std::equal(from.begin(), from.end() - 1, to.begin(), to.end() - 1);
   if (has_same_parent) return draft.editor.with_key_renamed(*found, to.back());
   auto entry = draft.editor.copy_entry(*found);
   if (!entry) return std::nullopt;
-  if (from.back() != to.back()) entry->key = with_same_quotes(entry->key, to.back());
-  const NewText with_both = with_entry_at(*cleared, to, *entry, from);
-  return with_both ? without_child_at(*with_both, from, kept_depth, AttachedComments::remove)
+  if (from.back() != to.back()) entry->key = quote_like_key(entry->key, to.back());
+  const NewText with_both = text_with_entry_inserted(*cleared, to, *entry, from);
+  return with_both ? text_without_entry_at(*with_both, from, kept_depth, AttachedComments::remove)
                    : std::nullopt;
 }
 
@@ -261,8 +262,9 @@ KeyPath MappingEditor::absolute_path(const KeyPath& path) const {
 }
 
 bool MappingEditor::move(const KeyPath& from, const KeyPath& to) {
-  auto result = with_child_moved(text_, absolute_path(from), absolute_path(to), mapping_.size());
-  return commit_if_expected(text_, std::move(result), [&](Value& root) {
+  auto result =
+      text_with_entry_moved(text_, absolute_path(from), absolute_path(to), mapping_.size());
+  return apply_edit_if_values_match(text_, std::move(result), [&](Value& root) {
     Value moved = std::exchange(find_or_create(root, absolute_path(from)), {});
     find_or_create(root, absolute_path(to)) = std::move(moved);
   });
@@ -271,29 +273,32 @@ bool MappingEditor::move(const KeyPath& from, const KeyPath& to) {
 bool MappingEditor::add(const KeyPath& to, const std::string& value, const KeyPath& near) {
   const bool is_json = without_blanks_around(text_).starts_with('{');
   const std::string_view quote = is_json ? "\"" : "";
-  const DetachedEntry entry{.key = with_same_quotes(quote, to.back()),
-                            .value = ' ' + with_same_quotes(quote, value)};
-  NewText result = without_empty_entry(text_, absolute_path(to));
-  if (result) result = with_entry_at(*result, absolute_path(to), entry, absolute_path(near));
-  return commit_if_expected(text_, std::move(result), [&](Value& root) {
+  const DetachedEntry entry{.key = quote_like_key(quote, to.back()),
+                            .value = ' ' + quote_like_key(quote, value)};
+  NewText result = text_without_empty_entry(text_, absolute_path(to));
+  if (result)
+    result = text_with_entry_inserted(*result, absolute_path(to), entry, absolute_path(near));
+  return apply_edit_if_values_match(text_, std::move(result), [&](Value& root) {
     find_or_create(root, absolute_path(to)).scalar = value;
   });
 }
 
 bool MappingEditor::remove(const KeyPath& path) {
   auto result =
-      without_child_at(text_, absolute_path(path), mapping_.size(), AttachedComments::keep);
-  return commit_if_expected(text_, std::move(result),
-                            [&](Value& root) { find_or_create(root, absolute_path(path)) = {}; });
+      text_without_entry_at(text_, absolute_path(path), mapping_.size(), AttachedComments::keep);
+  return apply_edit_if_values_match(text_, std::move(result), [&](Value& root) {
+    find_or_create(root, absolute_path(path)) = {};
+  });
 }
 
 bool MappingEditor::comment_out(const KeyPath& path, const std::string& reason) {
   const std::string before = text_;
-  const ParsedDraft draft(before);
+  const ParsedEditableText draft(before);
   const auto found = draft.find(absolute_path(path));
   return found && found->key &&
-         commit_if_expected(text_, draft.editor.with_entry_commented_out(*found, reason),
-                            [&](Value& root) { find_or_create(root, absolute_path(path)) = {}; });
+         apply_edit_if_values_match(
+             text_, draft.editor.with_entry_commented_out(*found, reason),
+             [&](Value& root) { find_or_create(root, absolute_path(path)) = {}; });
 }
 
 // The edit replaces whole lines. Both the old and the new range have at least one line.

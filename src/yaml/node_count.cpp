@@ -104,7 +104,7 @@ struct NodeCounter {
   }
 
   // Reads one token or skips whitespace, and returns how many nodes that adds.
-  std::size_t read_next() {
+  std::size_t count_nodes_in_next_token() {
     if (skip_whitespace()) return 0;
     const char c = text[cursor++];
     if (!open_brackets.empty() && (c == ',' || c == ']' || c == '}')) {
@@ -128,7 +128,7 @@ std::optional<Diagnostic> refusal_by_count(std::string_view text, std::size_t ma
   std::size_t nodes = 0;
   for (NodeCounter counter{text}; counter.cursor < text.size();) {
     const std::size_t start = counter.cursor;
-    nodes += counter.read_next();
+    nodes += counter.count_nodes_in_next_token();
     if (nodes <= max_nodes && counter.document_nodes <= max_in_document) continue;
     return diagnostic(
         code::yaml_too_many_nodes, LineIndex(text.substr(0, start + 1)).position(start),

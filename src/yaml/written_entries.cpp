@@ -88,7 +88,7 @@ std::string format_block_entry(std::span<const std::string> parents, const Detac
 // omitted.
 std::string format_flow_entry(std::span<const std::string> parents, const DetachedEntry& entry) {
   std::string text;
-  for (const std::string& name : parents) text += with_same_quotes(entry.key, name) + ": {";
+  for (const std::string& name : parents) text += quote_like_key(entry.key, name) + ": {";
   const std::string_view line = entry.value;
   const auto value = without_blanks_around(line.substr(0, find_unquoted(line, 0, "#")));
   return text + entry.key + ": " + std::string(value) + std::string(parents.size(), '}');
@@ -96,7 +96,7 @@ std::string format_flow_entry(std::span<const std::string> parents, const Detach
 
 }  // namespace
 
-std::string with_same_quotes(std::string_view other_key, std::string_view name) {
+std::string quote_like_key(std::string_view other_key, std::string_view name) {
   return other_key.starts_with('"') ? in_quotes(name, '"') : std::string(name);
 }
 
@@ -146,7 +146,7 @@ std::optional<DetachedEntry> EntryEditor::copy_entry(const Child& entry) const {
 std::string EntryEditor::with_key_renamed(const Child& entry, std::string_view name) const {
   const auto start = start_of(entry.key);
   return with_range_replaced(start, end_of_key(entry.key),
-                             with_same_quotes(text_.substr(start), name));
+                             quote_like_key(text_.substr(start), name));
 }
 
 // Removes a child of a {...} or [...] collection, with the comma after it. For the last child, the
@@ -213,9 +213,8 @@ std::optional<std::string> EntryEditor::with_entry_in_flow_mapping(
       .insert(lines_.offset_of_line(line), comments);
 }
 
-std::optional<std::string> EntryEditor::with_entry_next_to(const Child& sibling,
-                                                           std::span<const std::string> parents,
-                                                           const DetachedEntry& entry) const {
+std::optional<std::string> EntryEditor::with_entry_inserted_next_to(
+    const Child& sibling, std::span<const std::string> parents, const DetachedEntry& entry) const {
   if (is_in_flow_style(sibling.parent))
     return with_entry_in_flow_mapping(sibling.parent, parents, entry);
   const auto block = blocks_.entry_at(sibling.key.written_at());
@@ -224,9 +223,9 @@ std::optional<std::string> EntryEditor::with_entry_next_to(const Child& sibling,
   return with_range_replaced(end, end, format_block_entry(parents, entry, block->indent));
 }
 
-std::optional<std::string> EntryEditor::with_entry_below(const Child& empty_entry,
-                                                         std::span<const std::string> parents,
-                                                         const DetachedEntry& entry) const {
+std::optional<std::string> EntryEditor::with_entry_inserted_under(
+    const Child& empty_entry, std::span<const std::string> parents,
+    const DetachedEntry& entry) const {
   if (is_in_flow_style(empty_entry.parent))
     return empty_entry.value.kind() == NodeKind::mapping
                ? with_entry_in_flow_mapping(empty_entry.value, parents, entry)

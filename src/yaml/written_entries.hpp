@@ -51,12 +51,11 @@ class EntryEditor {
   // These two functions insert `entry`, wrapped in new nested mappings with the keys `parents`. The
   // first inserts it next to `sibling`. The second makes it the value of `empty_entry`, whose value
   // is null or {}.
-  [[nodiscard]] std::optional<std::string> with_entry_next_to(const Child& sibling,
-                                                              std::span<const std::string> parents,
-                                                              const DetachedEntry& entry) const;
-  [[nodiscard]] std::optional<std::string> with_entry_below(const Child& empty_entry,
-                                                            std::span<const std::string> parents,
-                                                            const DetachedEntry& entry) const;
+  [[nodiscard]] std::optional<std::string> with_entry_inserted_next_to(
+      const Child& sibling, std::span<const std::string> parents, const DetachedEntry& entry) const;
+  [[nodiscard]] std::optional<std::string> with_entry_inserted_under(
+      const Child& empty_entry, std::span<const std::string> parents,
+      const DetachedEntry& entry) const;
 
  private:
   [[nodiscard]] std::size_t start_of(const Node& node) const {
@@ -77,6 +76,6 @@ class EntryEditor {
 };
 
 // Puts `name` in double quotes if `other_key` has them, so that a JSON file stays valid JSON.
-[[nodiscard]] std::string with_same_quotes(std::string_view other_key, std::string_view name);
+[[nodiscard]] std::string quote_like_key(std::string_view other_key, std::string_view name);
 
 }  // namespace tempo_admission::yaml

@@ -17,11 +17,11 @@ using Unset = Variables::Unset;
 
 void check_tool(const std::string& text, Variables variables) {
   variables.defined = {{"A", "$B${B}$(B)"}, {"B", ""}, {"SECRET", std::nullopt}};
-  const Expanded result = expand(text, variables);
+  const ExpandedText result = expand(text, variables);
   for (const std::string& unknown : result.unknown)
     expect(text.find(unknown) != text.npos && result.text.find(unknown) != text.npos,
            "an unknown variable stays as it is written");
-  const Expanded longer = expand((variables.has_braces ? "${A}" : "$(A)") + text, variables);
+  const ExpandedText longer = expand((variables.has_braces ? "${A}" : "$(A)") + text, variables);
   expect(longer.text == "$B${B}$(B)" + result.text && longer.unknown == result.unknown,
          "a value is not expanded again, and does not change what follows it");
 }
@@ -36,7 +36,7 @@ void check(const std::string& text) {
   const Variables shell{.has_braces = true, .has_parentheses = true, .has_bare_names = true};
   std::string escaped;
   for (const char c : text) escaped.append(c == '$' ? 2 : 1, c);
-  const Expanded literal = expand(escaped, shell);
+  const ExpandedText literal = expand(escaped, shell);
   expect(literal.text == text && literal.unknown.empty(), "'$$' is a dollar sign");
   // Deep enough: seven variables, which no seed has.
   const auto count = expand(text, shell).unknown.size();

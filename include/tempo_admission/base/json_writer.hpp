@@ -23,10 +23,10 @@ class JsonName {
     put("\":\"");
   }
 
-  [[nodiscard]] std::string_view string_member_prefix(bool is_first) const {
+  [[nodiscard]] std::string_view name_with_opening_value_quote(bool is_first) const {
     return std::string_view(text_.data(), size_).substr(is_first ? 1 : 0);
   }
-  [[nodiscard]] std::string_view member_prefix(bool is_first) const {
+  [[nodiscard]] std::string_view name_with_colon(bool is_first) const {
     return std::string_view(text_.data(), size_ - 1).substr(is_first ? 1 : 0);
   }
 

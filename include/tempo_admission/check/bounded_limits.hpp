@@ -16,7 +16,7 @@
 
 namespace tempo_admission::check {
 
-struct BoundedLimit {
+struct LimitWithPolicyBounds {
   enum class RangeStatus : std::uint8_t { within, above_max, below_min };
 
   std::string text;  // such as "30 MB/s", "unlimited" or "unknown"
@@ -31,10 +31,10 @@ struct BoundedLimit {
   }
 };
 
-struct BoundedTenant {
+struct TenantLimitsRow {
   // The tenant ID, with credentials redacted. "*" stands for all tenants without their own entry.
   std::string name;
-  std::vector<BoundedLimit> limits = {};  // in the order of BoundedTable::fields
+  std::vector<LimitWithPolicyBounds> limits = {};  // in the order of BoundedTable::fields
 };
 
 // The limits of all tenants of one Tempo installation.
@@ -44,7 +44,7 @@ struct BoundedTable {
   // The table's columns, as field paths: the numeric `main_limits`, followed by every other field
   // for which the policy sets a minimum or maximum.
   std::vector<std::string> fields = {};
-  std::vector<BoundedTenant> tenants = {};
+  std::vector<TenantLimitsRow> tenants = {};
   std::string name = {};  // The name of the Helm release, or else of a workload. It may be empty.
   std::string namespace_name = {};  // empty if unknown
   bool is_rate_per_distributor = false;

@@ -25,11 +25,13 @@ namespace tempo_admission::check {
                                    std::vector<NamedText> texts);
 
 // Applies the automatic fixes of all findings, and reports the findings that remain.
-[[nodiscard]] CheckRun fix_all(const policy::Policy& policy, const CheckOptions& options,
-                               std::vector<NamedText> texts, const FixTarget& target);
+[[nodiscard]] CheckRun apply_automatic_fixes(const policy::Policy& policy,
+                                             const CheckOptions& options,
+                                             std::vector<NamedText> texts, const FixTarget& target);
 
 // Checks the files against the upgrade's target, `options.tempo.version`. Each finding also records
-// whether the currently running version has it too, and what fix_all() would do about it.
+// whether the currently running version has it too, and what apply_automatic_fixes() would do about
+// it.
 [[nodiscard]] CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
                                     const std::vector<NamedText>& texts);
 

@@ -23,7 +23,7 @@ using Manifests = std::map<std::string, std::string>;
   return name;
 }
 
-[[nodiscard]] discovery::Survey survey_manifests(const Manifests& manifests);
+[[nodiscard]] discovery::Survey discover_installations_in_manifests(const Manifests& manifests);
 
 [[nodiscard]] std::vector<NamedText> to_named_texts(Manifests manifests);
 
@@ -34,7 +34,7 @@ using Manifests = std::map<std::string, std::string>;
 
 // Returns the overrides file if a container mounts it with subPath, and null otherwise. The kubelet
 // never updates such a file (kubernetes.io/docs/concepts/storage/volumes/#configmap).
-[[nodiscard]] const discovery::TempoFile* find_sub_path_overrides(
+[[nodiscard]] const discovery::TempoFile* find_overrides_file_mounted_with_sub_path(
     const discovery::Installation& tempo);
 
 }  // namespace tempo_admission::check

@@ -40,12 +40,10 @@ struct RenderedFiles {
 // Finds installations like discovery::survey(), but also runs Helm or a similar tool through `run`,
 // and stores the output in `rendered_files`. `read` must return that output when given its pseudo
 // file name. If the tool fails, the installation is kept, and a `Gap` records the failure.
-[[nodiscard]] discovery::Survey survey_with_rendering(std::span<const discovery::FileFacts> facts,
-                                                      std::vector<std::string_view> files,
-                                                      const discovery::ReadFile& read,
-                                                      const std::string& namespace_name,
-                                                      const RunRenders& run,
-                                                      RenderedFiles& rendered_files);
+[[nodiscard]] discovery::Survey discover_and_render_installations(
+    std::span<const discovery::FileFacts> facts, std::vector<std::string_view> files,
+    const discovery::ReadFile& read, const std::string& namespace_name, const RunRenders& run,
+    RenderedFiles& rendered_files);
 
 // Rewrites the locations in `run` that refer to rendered output, so that they refer to the user's
 // files. Also removes all edits from `run`.

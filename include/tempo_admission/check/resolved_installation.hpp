@@ -62,7 +62,7 @@ struct ResolvedInstallation {
   }
   // Returns the object that holds the file of this format, or an empty object if there is no such
   // file.
-  [[nodiscard]] kube::PlannedObject holder_object(policy::TextFormat format) const;
+  [[nodiscard]] kube::PlannedObject object_holding_file(policy::TextFormat format) const;
   // Returns the namespace that Tempo runs in, or "" if it is unknown.
   [[nodiscard]] std::string namespace_name() const;
   // Returns the name of the chart, or the kind of the operator resource, that generates the files.
@@ -72,9 +72,9 @@ struct ResolvedInstallation {
 
 // Returns the installation's setup with the Tempo version filled in. The first policy rule that
 // applies to its tempo.yaml chooses the version.
-[[nodiscard]] policy::Setup setup_with_version(const policy::Policy& policy,
-                                               const policy::Terms& terms,
-                                               const ResolvedInstallation& resolved);
+[[nodiscard]] policy::Setup setup_with_chosen_tempo_version(const policy::Policy& policy,
+                                                            const policy::Terms& terms,
+                                                            const ResolvedInstallation& resolved);
 
 struct ResolvedInstallations {
   std::vector<ResolvedInstallation> tempos;
@@ -98,8 +98,8 @@ struct ResolvedInstallations {
 
 // Combines partial descriptions of installations, such as one for each group of files, into whole
 // installations. Discovery has already determined which installation each part belongs to.
-[[nodiscard]] ResolvedInstallations join_parts(const policy::Policy& policy,
-                                               const policy::Terms& terms,
-                                               std::vector<ResolvedInstallation> parts);
+[[nodiscard]] ResolvedInstallations merge_partial_installations(
+    const policy::Policy& policy, const policy::Terms& terms,
+    std::vector<ResolvedInstallation> parts);
 
 }  // namespace tempo_admission::check

@@ -191,10 +191,10 @@ struct CheckResult {
 // Returns true for a warning that new pods will not become ready: a probe must fail, or the
 // container cannot start. Only the first case, is_failing_probe(), counts against enforcing the
 // policy in the namespace.
-[[nodiscard]] bool is_outage_of_new_pods(const Diagnostic& problem);
+[[nodiscard]] bool predicts_unready_pods(const Diagnostic& problem);
 
 // Returns "KIND/NAME" for a CheckResult or a NotJudgedObject.
-[[nodiscard]] std::string name_in_namespace(const auto& object) {
+[[nodiscard]] std::string format_kind_and_name(const auto& object) {
   return object.kind + '/' + object.name;
 }
 
@@ -293,11 +293,12 @@ using ServicesByRelease = std::map<const discovery::Installation*, discovery::Ex
 struct CheckRun {
   CheckReport report;
   std::vector<Endpoint> endpoints;
-  std::vector<std::string> failures;   // "FILE: why it could not be judged"
-  std::vector<std::string> notes;      // assumptions that were made about the input
-  std::vector<std::string> fix_notes;  // what fix_all() fixed, and what it could not fix
-  // What the checked files show of each installation, for use with join_parts(). It is filled in
-  // only if `CheckOptions::include_installation_parts` is set.
+  std::vector<std::string> failures;  // "FILE: why it could not be judged"
+  std::vector<std::string> notes;     // assumptions that were made about the input
+  std::vector<std::string>
+      fix_notes;  // what apply_automatic_fixes() fixed, and what it could not fix
+  // What the checked files show of each installation, for use with merge_partial_installations().
+  // It is filled in only if `CheckOptions::include_installation_parts` is set.
   std::vector<ResolvedInstallation> parts = {};
   ServicesByRelease exposed_services = {};  // for the releases in CheckOptions::installations
 };

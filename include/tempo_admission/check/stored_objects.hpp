@@ -49,7 +49,7 @@ struct StoredKind {
     return (group.empty() ? "" : std::string(group) + '/') + std::string(version);
   }
   [[nodiscard]] bool is_operator_kind() const { return group == policy::operator_group; }
-  [[nodiscard]] bool is_network_kind() const { return group == "networking.k8s.io"; }
+  [[nodiscard]] bool is_in_networking_api_group() const { return group == "networking.k8s.io"; }
   [[nodiscard]] bool is_optional() const { return !granted_by.empty(); }
 };
 
@@ -89,7 +89,7 @@ struct ObjectReference {
 };
 
 // The objects and tenants whose next edit the webhook would refuse.
-struct RefusedEdits {
+struct BlockedObjectsAndTenants {
   std::set<std::string> objects = {};  // every edit of these objects is refused
   std::set<std::string> tenants = {};
 
@@ -98,11 +98,11 @@ struct RefusedEdits {
 
 // Describes what would happen in one namespace if the policy were enforced. Objects are listed as
 // "KIND/NAME".
-struct NamespaceReadiness {
+struct EnforcementReadiness {
   policy::Mode mode = policy::Mode::off;  // the strictest mode that applies now
-  RefusedEdits blocked = {};
+  BlockedObjectsAndTenants blocked = {};
   // Edits that would be refused only if the rules in less strict modes were enforced too.
-  RefusedEdits audited = {};
+  BlockedObjectsAndTenants audited = {};
   std::set<std::string> patched = {};
   std::set<std::string> unguarded = {};
   // The Secrets that the webhook checks but a scan cannot read.
@@ -141,16 +141,16 @@ struct UnannotatedService {
 
 // The results of a scan. A result's `file` is "NAMESPACE/KIND/NAME". For a finding inside a
 // ConfigMap, "/KEY" is appended.
-struct StoredReport {
+struct ScanResults {
   CheckReport report;
   UsedPolicy policy;
   std::map<std::string, ObjectReference> references;  // by CheckResult::file
   std::vector<std::string> failures;                  // why objects could not be checked
-  // What the stored objects show of each installation, for use with join_parts(). It is filled in
-  // only if `CheckOptions::include_installation_parts` is set.
+  // What the stored objects show of each installation, for use with merge_partial_installations().
+  // It is filled in only if `CheckOptions::include_installation_parts` is set.
   std::vector<ResolvedInstallation> parts;
   std::vector<ResolvedInstallation> tempos;  // the whole installations in the checked namespaces
-  std::map<std::string, NamespaceReadiness> namespaces;  // only namespaces with Tempo objects
+  std::map<std::string, EnforcementReadiness> namespaces;  // only namespaces with Tempo objects
   std::vector<UnannotatedService> to_annotate;  // empty unless InstalledWebhook::annotates is set
   std::set<std::string> unlisted_kinds;         // optional kinds that were skipped
   // How many objects each rule and each limit of the user's policy applies to.
@@ -179,7 +179,9 @@ class StoredObjects {
 
   // Returns true if any namespace declares gateway tokens. NetworkPolicies and Ingresses need to be
   // listed only in that case.
-  [[nodiscard]] bool has_tokens() const { return !namespaces_with_tokens_.empty(); }
+  [[nodiscard]] bool has_declared_gateway_tokens() const {
+    return !namespaces_with_tokens_.empty();
+  }
 
   // Records that the scan is not allowed to list an optional kind.
   void skip(const StoredKind& kind) { stored_.unlisted_kinds.emplace(kind.kind); }
@@ -190,7 +192,7 @@ class StoredObjects {
   //
   // `failures` describes the list requests that failed. If there are any, no file is reported as
   // missing, since its ConfigMap may not have been listed.
-  [[nodiscard]] StoredReport judge(std::vector<std::string> failures) &&;
+  [[nodiscard]] ScanResults judge(std::vector<std::string> failures) &&;
 
  private:
   struct IncomingObject;  // an object that is being added
@@ -222,7 +224,7 @@ class StoredObjects {
 
   void add_workload(const IncomingObject& item);
   void add_config_map(const IncomingObject& item);
-  void add_confirmations(const IncomingObject& item);
+  void check_confirmations_config_map(const IncomingObject& item);
   void add_service(const IncomingObject& item);
   void add_monitor(const IncomingObject& item);
   void add_operator_resource(const IncomingObject& item);
@@ -232,44 +234,50 @@ class StoredObjects {
   [[nodiscard]] bool selects_tracked_object(const kube::LabelSelector& selector,
                                             std::string TrackedObject::* labels,
                                             std::string_view namespace_name) const;
-  [[nodiscard]] policy::Question build_question(const IncomingObject& item) const;
-  void record_unjudged_config_map(const IncomingObject& item);
-  void report_on_object(const Place& place, Diagnostic problem, ObjectsByFile& objects,
-                        std::vector<std::string> keys_to_remove = {});
-  void report_unread_retention(const discovery::Installation& tempo, ObjectsByFile& objects);
-  void discount_outages_if_pods_ready(const discovery::Installation& tempo, ObjectsByFile& objects);
+  [[nodiscard]] policy::Question build_policy_input(const IncomingObject& item) const;
+  void record_config_map_without_rule(const IncomingObject& item);
+  void add_finding_to_object(const Place& place, Diagnostic problem, ObjectsByFile& objects,
+                             std::vector<std::string> keys_to_remove = {});
+  void report_retention_ignored_by_tempo_2(const discovery::Installation& tempo,
+                                           ObjectsByFile& objects);
+  void mark_outages_uncertain_if_pods_ready(const discovery::Installation& tempo,
+                                            ObjectsByFile& objects);
   [[nodiscard]] bool cannot_restart(const discovery::Installation& tempo,
                                     std::size_t first_result) const;
-  void report_not_restarted(const discovery::Installation& tempo, ObjectsByFile& objects);
-  void report_sub_path_overrides(const discovery::Installation& tempo, ObjectsByFile& objects);
-  [[nodiscard]] bool is_guarded_secret(const NotJudgedObject& file,
-                                       const TrackedObject& workload) const;
-  void record_unjudged_file(const NotJudgedObject& file);
-  void report_gaps(const discovery::Installation& tempo, ObjectsByFile& objects);
+  void report_workloads_needing_restart(const discovery::Installation& tempo,
+                                        ObjectsByFile& objects);
+  void report_overrides_mounted_with_sub_path(const discovery::Installation& tempo,
+                                              ObjectsByFile& objects);
+  [[nodiscard]] bool is_secret_checked_by_webhook(const NotJudgedObject& file,
+                                                  const TrackedObject& workload) const;
+  void record_unchecked_file_in_readiness(const NotJudgedObject& file);
+  void report_missing_and_unreadable_files(const discovery::Installation& tempo,
+                                           ObjectsByFile& objects);
   void report_missing_file(const Gap& gap, ObjectsByFile& objects);
-  void report_deferred_findings(ObjectsByFile& objects);
+  void report_leftover_annotations_and_missing_labels(ObjectsByFile& objects);
   // Returns true if the webhook's namespaceSelector and objectSelector match the request.
-  [[nodiscard]] bool passes_selectors(const kube::AdmissionRequest& request) const;
-  void report_unguarded_files(const kube::AdmissionRequest& update, bool is_sent,
-                              CheckResult& result) const;
-  [[nodiscard]] policy::Decision decide_edit(const policy::Policy& policy,
-                                             const kube::AdmissionRequest& update,
-                                             policy::Terms terms) const;
+  [[nodiscard]] bool matches_webhook_selectors(const kube::AdmissionRequest& request) const;
+  void report_files_skipped_by_webhook(const kube::AdmissionRequest& update, bool is_sent,
+                                       CheckResult& result) const;
+  [[nodiscard]] policy::Decision simulate_webhook_decision(const policy::Policy& policy,
+                                                           const kube::AdmissionRequest& update,
+                                                           policy::Terms terms) const;
   void record_effect_of_enforcing(const kube::AdmissionRequest& update, CheckResult& result);
-  void plan_annotations(const kube::Object& service, const policy::Decision& edit_decision,
-                        CheckResult& result);
-  void judge_next_edit(kube::AdmissionRequest update, CheckResult& result);
+  void plan_service_annotation_patch(const kube::Object& service,
+                                     const policy::Decision& edit_decision, CheckResult& result);
+  void predict_verdict_on_next_edit(kube::AdmissionRequest update, CheckResult& result);
   void summarize_namespaces();
-  void record_operator_files(const std::string& namespace_name, std::string manifest);
+  void record_files_generated_by_operator(const std::string& namespace_name, std::string manifest);
   void record_used_suppressions(const CheckResult& result);
   void summarize_policy_use();
-  void list_installation(const discovery::Installation& tempo, const ObjectsByFile& objects);
-  void judge_namespace(ObjectsByFile& objects);
-  void judge_provisioning(const ResolvedInstallations& installations, ObjectsByFile& objects);
+  void add_to_installation_list(const discovery::Installation& tempo, const ObjectsByFile& objects);
+  void check_namespace_objects(ObjectsByFile& objects);
+  void check_tenant_provisioning(const ResolvedInstallations& installations,
+                                 ObjectsByFile& objects);
   // Checks the network links, such as a client's address for Tempo. Each finding is reported on the
   // object that contains the address.
-  void judge_neighbours();
-  void merge_check_run(CheckRun run, ObjectsByFile& objects);
+  void check_network_links();
+  void merge_run_into_scan_results(CheckRun run, ObjectsByFile& objects);
 
   policy::Policy policy_;
   CheckOptions options_;
@@ -287,9 +295,9 @@ class StoredObjects {
   std::set<std::string> guarded_secrets_;
   std::vector<discovery::ExposedServices> exposed_services_;
   discovery::ExternalReferences external_references_{.is_one_cluster = true};
-  std::vector<policy::PlannedFile> planned_files_;
+  std::vector<policy::FileOutsideConfigMap> planned_files_;
   policy::UsedSuppressions used_suppressions_{policy_, options_.now};
-  StoredReport stored_;
+  ScanResults stored_;
 };
 
 }  // namespace tempo_admission::check

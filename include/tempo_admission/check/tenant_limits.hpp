@@ -41,12 +41,12 @@ struct Limit {
 using Limits = std::map<std::string, Limit, std::less<>>;  // by path
 
 // A limit that is always shown in a table of tenants.
-struct MainLimit {
+struct MainTenantLimit {
   std::string_view path;
   std::string_view title;
   bool is_number = true;
 };
-inline constexpr auto main_limits = std::to_array<MainLimit>({
+inline constexpr auto main_limits = std::to_array<MainTenantLimit>({
     {"ingestion.rate_limit_bytes", "rate"},
     {"ingestion.burst_size_bytes", "burst"},
     {"ingestion.max_traces_per_user", "live traces"},
@@ -56,7 +56,7 @@ inline constexpr auto main_limits = std::to_array<MainLimit>({
 });
 
 // Returns the short title if `path` is one of `main_limits`, and otherwise the path itself.
-[[nodiscard]] std::string title_of_field(std::string_view path);
+[[nodiscard]] std::string column_title_for_field(std::string_view path);
 
 struct TenantLimits {
   discovery::Installation installation;

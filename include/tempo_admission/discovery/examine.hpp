@@ -22,18 +22,19 @@ namespace tempo_admission::discovery {
 // as Kubernetes manifests.
 enum class Chosen : bool { by_search, by_name };
 
-struct FileText {
+struct FileToExamine {
   std::string_view file;
   std::string_view path;  // relative to the directory being searched
   std::string_view text;  // UTF-8
   Chosen chosen = Chosen::by_search;
 };
 
-[[nodiscard]] FileFacts examine_file(const FileText& file);
+[[nodiscard]] FileFacts examine_file(const FileToExamine& file);
 
 // Like examine_file(), but for a file whose kind the user has specified. Extracts only the objects
 // that the file declares and its references to other files.
-[[nodiscard]] FileFacts extract_references(const std::string& file, Documents& documents);
+[[nodiscard]] FileFacts extract_declarations_and_references(const std::string& file,
+                                                            Documents& documents);
 
 // Returns whether the file is a template that another program must render before it can be read.
 [[nodiscard]] bool is_template_file(const std::string& file, Documents& documents);

@@ -31,11 +31,11 @@ struct Origin {
   std::optional<Place> changed_at = {};             // the last overlay that targets the object
   std::shared_ptr<const Variables> variables = {};  // null if the deploying tool is unknown
   std::vector<Gap> gaps = {};
-  std::shared_ptr<const BuildRecipe> build = {};
+  std::shared_ptr<const KustomizeOrComposeRecipe> build = {};
 };
 
 // A Helm release's reference to one layer of its values.
-struct LayerReference {
+struct ValuesLayerReference {
   // How `name` is resolved:
   // - content: `name` is unused, because the values are inline.
   // - file: a path relative to the referring file.
@@ -67,7 +67,7 @@ struct ReleaseReference {
   std::string directory = {};  // where the chart is, if it is in this repository
   std::string subchart = {};
   std::string condition = {};
-  std::vector<LayerReference> layers = {};
+  std::vector<ValuesLayerReference> layers = {};
   bool is_chart = false;          // declared by a Chart.yaml, as the chart itself or a dependency
   bool has_tempo_values = false;  // the inline values have Tempo-specific keys
   std::string release_name = {};  // Helm's release name, if set separately from `name`
@@ -150,7 +150,7 @@ struct Declarations {
   std::vector<Container> containers = {};
   std::vector<Service> services = {};
   std::vector<Installation> resources = {};  // TempoStack and TempoMonolithic resources
-  std::vector<AccessObject> access = {};
+  std::vector<TenantAccessObject> access = {};
   std::vector<VolumeClaim> claims = {};
 };
 

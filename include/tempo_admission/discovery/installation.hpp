@@ -120,16 +120,16 @@ struct TempoFile {
 
 // An overrides file with tenant limits that Tempo's containers mount at `path`. A release of the
 // tempo-tenants chart renders the file into `config_map`.
-struct MountedLimits {
+struct MountedTenantLimits {
   std::string path;
   std::string config_map;
   Place release;
 
-  friend bool operator==(const MountedLimits&, const MountedLimits&) = default;
+  friend bool operator==(const MountedTenantLimits&, const MountedTenantLimits&) = default;
 };
 
 // The inputs needed to render a release with `helm template`.
-struct ChartRecipe {
+struct HelmTemplateRecipe {
   Place place;                    // where the release is declared
   helm::ChartVersion chart = {};  // the declared chart, even if Tempo is only its subchart
   // A local Chart.yaml or chart archive. It takes precedence over `chart`.
@@ -142,7 +142,7 @@ struct ChartRecipe {
 };
 
 // The inputs needed to run kustomize or Compose.
-struct BuildRecipe {
+struct KustomizeOrComposeRecipe {
   Renderer renderer = Renderer::kustomize;
   std::vector<std::string> inputs = {};  // kustomizations and manifests, or Compose's files
   std::set<std::string> files = {};      // all files that kustomize is known to read
@@ -175,9 +175,10 @@ struct Installation {
   // True if one of the files contains "${", and no known container shows whether Tempo expands it.
   bool has_variables = false;
   std::vector<Gap> gaps = {};  // empty if the installation is fully known
-  std::optional<ChartRecipe> recipe = {};
-  std::shared_ptr<const BuildRecipe> build = {};  // shared by all installations of the build
-  std::string config = {};                        // the contents of tempo.yaml; empty if unknown
+  std::optional<HelmTemplateRecipe> recipe = {};
+  std::shared_ptr<const KustomizeOrComposeRecipe> build =
+      {};                   // shared by all installations of the build
+  std::string config = {};  // the contents of tempo.yaml; empty if unknown
   bool is_config_secret = false;
   // The contents of the overrides file that tempo.yaml refers to. Empty if the file is unknown or
   // in a Secret.
@@ -191,7 +192,7 @@ struct Installation {
   std::string render = {};
   // Mounted overrides files from tempo-tenants releases. Tempo reads only the one that tempo.yaml
   // refers to.
-  std::vector<MountedLimits> mounted_limits = {};
+  std::vector<MountedTenantLimits> mounted_limits = {};
   Provisioning provisioning = {};
   // For tempo-operator: the storage Secret as "Secret/NAME", and a fingerprint of each of its keys
   // if the Secret is among the files.

@@ -25,7 +25,7 @@ namespace tempo_admission::discovery {
 // An index that finds the item with a given name whose file is closest to a location. `Item` may be
 // const.
 template <class Item>
-class Nearest {
+class ClosestFileIndex {
  public:
   // `item` must outlive this index.
   void add(const std::string& name, const Place& place, Item& item) {

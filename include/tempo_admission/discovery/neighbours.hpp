@@ -36,7 +36,7 @@ enum class AddressUse : std::uint8_t {
 };
 
 // Describes whether a Prometheus server accepts remote writes.
-struct WriteReceiver {
+struct RemoteWriteReceiver {
   std::string how_to_enable = {};  // a hint; empty if the receiver is or may be enabled
   bool has_prefix = false;         // the URL paths may have a prefix before "/api"
 };
@@ -58,7 +58,7 @@ struct AddressReference {
   // For `service`, the selector. For `prometheus`, the server's labels. A service leads to every
   // server that has all labels of the selector.
   std::set<std::string> labels = {};
-  WriteReceiver receiver = {};
+  RemoteWriteReceiver receiver = {};
 };
 
 // A Kubernetes Service or Compose service that leads to one Tempo or Prometheus container.
@@ -81,7 +81,7 @@ struct ServiceEndpoint {
   bool needs_tenant = false;
   bool has_tokens = false;                  // tokens are declared for the gateway
   std::map<AddressUse, bool> has_tls = {};  // for each receiver whose TLS setting is known
-  WriteReceiver receiver = {};              // for Prometheus only
+  RemoteWriteReceiver receiver = {};        // for Prometheus only
 };
 
 // The Services of an installation, and the addresses in its own configuration.

@@ -14,7 +14,7 @@ namespace tempo_admission::discovery {
 
 // An object that affects access to Tempo or its limits. It comes from a manifest, or is derived
 // from a chart's values.
-struct AccessObject {
+struct TenantAccessObject {
   // - `declaration`: declares tenants and their access tokens, for the nginx gateway to check.
   // - `limits`: a ConfigMap with the tenants' overrides.
   // - `gateway`: an nginx gateway that uses the tokens' passwords.

@@ -16,7 +16,7 @@ namespace tempo_admission::discovery {
 
 enum class Rendering : bool { off, on };
 
-struct ToolRun {
+struct RenderCommand {
   Renderer renderer = Renderer::helm;
   // The arguments after "helm", "kustomize build" or "docker compose". To prevent option injection,
   // text from a file appears only as the value in "--flag=VALUE", or after "--".
@@ -39,7 +39,7 @@ struct Render {
   // The user's files and directories to copy, by path in the staging directory. `texts` overrides
   // them.
   std::map<std::string, std::string> copies = {};
-  std::vector<ToolRun> runs = {};  // the commands in order; the last one prints the objects
+  std::vector<RenderCommand> runs = {};  // the commands in order; the last one prints the objects
   std::shared_ptr<const Variables> variables = {};  // Flux substitutes these in the output
   std::vector<Gap> gaps = {};                       // the unknowns that remain even after rendering
   std::set<std::string> covered = {};  // input files that need no check besides that of the output

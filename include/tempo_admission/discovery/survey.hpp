@@ -22,7 +22,7 @@ namespace tempo_admission::discovery {
                             ReadFile read, Rendering rendering = Rendering::off,
                             const std::string& namespace_name = {});
 
-struct ValuesSurvey {
+struct ReleasesInValuesFiles {
   std::vector<Installation> installations;  // each has a release, which may be of any chart
   std::vector<std::string> failures;        // "FILE: why it cannot be values"
 };
@@ -30,7 +30,8 @@ struct ValuesSurvey {
 // Finds the Helm releases in files that the user has passed as values. The files must already be in
 // `documents`. The plain values files are layered, in their order, into the first release of the
 // result. Releases that the other files declare, such as a HelmRelease, follow it.
-[[nodiscard]] ValuesSurvey survey_values(std::span<const std::string> files, Documents& documents);
+[[nodiscard]] ReleasesInValuesFiles survey_values(std::span<const std::string> files,
+                                                  Documents& documents);
 
 // Returns the names that link Tempo's files to other files, such as the name of a mounted
 // ConfigMap. Pass them to may_concern_tempo(), so that those other files are examined too. Names

@@ -83,9 +83,8 @@ void add_probe(const yaml::Value& parent, const std::string& path, std::vector<P
 // Returns the owner of a freshly provisioned PersistentVolumeClaim that the pod mounts as volume
 // `name`. That is normally root. It is `unknown` if `fs_group` is set, or if an init container
 // mounts the volume writable and so may run chown.
-[[nodiscard]] FileSystem::Owner initial_claim_owner(std::string_view name,
-                                                    std::string_view fs_group,
-                                                    std::span<const yaml::Value> init_containers);
+[[nodiscard]] FileSystem::Owner owner_of_new_persistent_volume(
+    std::string_view name, std::string_view fs_group, std::span<const yaml::Value> init_containers);
 
 // The next three functions return descriptions for FileSystem::volume.
 //
@@ -95,7 +94,8 @@ void add_probe(const yaml::Value& parent, const std::string& path, std::vector<P
 [[nodiscard]] std::string claim_of_template(std::string_view name, std::string_view stateful_set);
 // Adds the `subPath` of a `volumeMounts` item to the description `volume`, as in "directory 'wal'
 // of claim 'data'". Returns `volume` unchanged if it is empty or there is no `subPath`.
-[[nodiscard]] std::string describe_mounted_part(std::string volume, const yaml::Value& mount);
+[[nodiscard]] std::string describe_volume_with_sub_path(std::string volume,
+                                                        const yaml::Value& mount);
 
 // Returns whether a key at any depth asks a mutating webhook to inject sidecars or volumes, as
 // vault.hashicorp.com/agent-inject does.

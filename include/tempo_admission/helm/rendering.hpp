@@ -59,7 +59,9 @@ struct TenantFiles {
 
   // Returns the tempo.yaml of the newest possible chart version. `configs` must not be empty.
   [[nodiscard]] const TenantFile& newest_config() const { return configs.back().back(); }
-  [[nodiscard]] bool is_only_tenants_chart() const { return has_tenants_chart && configs.empty(); }
+  [[nodiscard]] bool has_tenants_chart_without_tempo() const {
+    return has_tenants_chart && configs.empty();
+  }
 };
 
 }  // namespace tempo_admission::helm

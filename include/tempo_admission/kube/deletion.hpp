@@ -6,7 +6,7 @@
 namespace tempo_admission::kube {
 
 // True if an update gives the object an owner that the stored one did not have.
-[[nodiscard]] bool gains_owner(const AdmissionRequest& request);
+[[nodiscard]] bool adds_owner_reference(const AdmissionRequest& request);
 
 // Returns whether an update changes finalizers or owner references and nothing else, and adds no
 // owner. Kubernetes needs such updates in order to finish a deletion. Returns false for an update

@@ -19,6 +19,6 @@ namespace tempo_admission::kube {
                                      std::initializer_list<std::string_view> ignored = {});
 
 // Compares two arrays or objects element by element, in order. A missing array counts as empty.
-[[nodiscard]] bool have_same_sequence(JsonValue left, JsonValue right);
+[[nodiscard]] bool have_same_elements_in_order(JsonValue left, JsonValue right);
 
 }  // namespace tempo_admission::kube

@@ -37,14 +37,13 @@ namespace tempo_admission::policy {
 // Returns the ConfigMap keys under which the policy expects a kind of file, such as
 // "overrides.yaml" for the per-tenant overrides. The result has the first key of each active rule
 // for that `format`, in the policy's order.
-[[nodiscard]] std::vector<std::string> list_primary_data_keys(const Policy& policy,
-                                                              TextFormat format);
+[[nodiscard]] std::vector<std::string> list_expected_config_map_keys(const Policy& policy,
+                                                                     TextFormat format);
 
 // Returns, for each active rule for `format`, the first of the rule's keys that exists in the
 // ConfigMap's `data`.
-[[nodiscard]] std::vector<std::string> list_present_data_keys(const Policy& policy,
-                                                              TextFormat format,
-                                                              const kube::Object& config_map);
+[[nodiscard]] std::vector<std::string> list_expected_keys_in_config_map(
+    const Policy& policy, TextFormat format, const kube::Object& config_map);
 
 // Returns whether some rule requires the tenant "*" in Tempo's file of per-tenant overrides. Even
 // an empty file breaks such a rule.

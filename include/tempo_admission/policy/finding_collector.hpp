@@ -62,15 +62,15 @@ class FindingCollector {
 
   // Returns a copy of the collector for reviewing a workload or a resource of tempo-operator.
   // `mode` is the policy's mode for such objects: `workloadMode` or `operatorMode`.
-  [[nodiscard]] FindingCollector for_rollout(Mode mode) const;
+  [[nodiscard]] FindingCollector with_workload_mode(Mode mode) const;
 
   // Returns the finding's mode, such as `warn` or `enforce`, in the review of a workload or
-  // operator resource. That review has a mode too, which was passed to for_rollout():
+  // operator resource. That review has a mode too, which was passed to with_workload_mode():
   //  - a problem that stops Tempo takes the review's mode;
   //  - a loss of traces keeps its mode, if the review's mode is `warn` or `enforce`;
   //  - any other finding takes the milder of the two modes.
   // In any other review, the finding keeps its mode.
-  [[nodiscard]] Mode mode_in_rollout(const Finding& finding) const;
+  [[nodiscard]] Mode mode_in_workload_review(const Finding& finding) const;
 
   // Sets the finding's severity and mode from the policy and the finding's evidence. Also marks the
   // problem as old if the stored object already had it. add() calls this. Call it again after you
@@ -86,8 +86,8 @@ class FindingCollector {
     std::string_view namespace_name = namespace_name_;
     // A result may be about an object in another namespace than the collector's.
     if constexpr (requires { result.namespace_name; }) namespace_name = result.namespace_name;
-    Finding& finding = finding_of_entry(entry);
-    if (is_unwanted_notice(finding.evidence)) return false;
+    Finding& finding = unwrap_finding(entry);
+    if (is_notice_needing_strict_updates(finding.evidence)) return false;
     weigh(finding);
     const Suppression* suppression =
         find_matching_suppression(finding.what, namespace_name, handling);
@@ -137,11 +137,11 @@ class FindingCollector {
   [[nodiscard]] std::uint64_t instructions() const;
 
  private:
-  static Finding& finding_of_entry(Finding& finding) { return finding; }
-  static Finding& finding_of_entry(auto& entry) { return entry.finding; }
+  static Finding& unwrap_finding(Finding& finding) { return finding; }
+  static Finding& unwrap_finding(auto& entry) { return entry.finding; }
   // Returns whether the finding is a notice that is reported only with `strictUpdates`, and the
   // policy does not set that option.
-  [[nodiscard]] bool is_unwanted_notice(EvidenceSet evidence) const;
+  [[nodiscard]] bool is_notice_needing_strict_updates(EvidenceSet evidence) const;
   [[nodiscard]] const Suppression* find_matching_suppression(const Diagnostic& problem,
                                                              std::string_view namespace_name,
                                                              const Handling& handling) const;

@@ -11,7 +11,7 @@ namespace tempo_admission::policy {
 
 // Returns a key that is equal if two rules have found the same problem. The key holds references
 // into `finding`. The position comes first because it is the quickest to compare.
-[[nodiscard]] inline auto identity_across_rules(const Finding& finding) {
+[[nodiscard]] inline auto rule_independent_finding_key(const Finding& finding) {
   const Diagnostic& problem = finding.what;
   return std::tie(problem.position, problem.path, problem.code, problem.message, finding.key);
 }
@@ -20,7 +20,8 @@ namespace tempo_admission::policy {
 // includes the mode (such as warn or enforce), so that a refusal is never dropped as the duplicate
 // of a warning.
 [[nodiscard]] inline auto identity_in_text(const Finding& finding) {
-  return std::tuple_cat(identity_across_rules(finding), std::tie(finding.rule, finding.mode));
+  return std::tuple_cat(rule_independent_finding_key(finding),
+                        std::tie(finding.rule, finding.mode));
 }
 
 // Returns whether the problem concerns the overrides file as a whole, although it is reported for

@@ -85,10 +85,9 @@ struct Loss {
 // Returns a finding about a possible loss, with this message and hint. Call this if the two setups
 // are not available for a comparison. Returns nullopt if the policy has turned off the check for
 // losses.
-[[nodiscard]] std::optional<Loss> make_uncertain_loss(const Policy& policy,
-                                                      std::string_view namespace_name,
-                                                      std::optional<std::chrono::sys_seconds> now,
-                                                      std::string message, std::string hint);
+[[nodiscard]] std::optional<Loss> make_possible_loss_finding(
+    const Policy& policy, std::string_view namespace_name,
+    std::optional<std::chrono::sys_seconds> now, std::string message, std::string hint);
 
 // Returns whether the change may lose traces, even if the user has confirmed the loss. The command
 // `check --fix` calls this to vet its own edits of the user's files.

@@ -27,7 +27,7 @@ struct NamespaceMode {
 
 // Returns the strictest mode that a rule may have in this namespace. That is the mode of the first
 // matching entry in `namespaceModes`. Returns `enforce` if no entry matches or the name is empty.
-[[nodiscard]] Mode namespace_ceiling(const Policy& policy, std::string_view namespace_name);
+[[nodiscard]] Mode max_mode_in_namespace(const Policy& policy, std::string_view namespace_name);
 
 // Returns the strictest mode that a rule may have in a namespace that is not listed in
 // `namespaceModes`. That is the mode of the entry for "*", or `enforce` without such an entry.
@@ -50,8 +50,8 @@ struct NamespaceMode {
 [[nodiscard]] Mode strictest_mode(const Policy& policy);
 // Returns the strictest mode that `namespaceModes` allows in any namespace that these globs may
 // match. An empty list means all namespaces.
-[[nodiscard]] Mode highest_ceiling(const Policy& policy,
-                                   const std::vector<std::string>& namespaces);
+[[nodiscard]] Mode max_mode_in_any_namespace(const Policy& policy,
+                                             const std::vector<std::string>& namespaces);
 // Returns the strictest mode that is left in any namespace once `namespaceModes` is applied.
 [[nodiscard]] Mode effective_mode(const Policy& policy);
 

@@ -34,12 +34,13 @@ struct PolicyPart {
 // Returns the removable elements of the policy that the user wrote, such as rules and limits. Omits
 // those inherited from the built-in policy `extends`, which may be empty. Also omits those that
 // have no effect at `now`, such as an expired exception.
-[[nodiscard]] std::vector<PolicyPart> list_policy_parts(const Policy& policy,
-                                                        std::string_view extends,
-                                                        std::chrono::sys_seconds now);
+[[nodiscard]] std::vector<PolicyPart> list_removable_policy_parts(const Policy& policy,
+                                                                  std::string_view extends,
+                                                                  std::chrono::sys_seconds now);
 
-// Returns a copy of the policy without these parts. They must come from list_policy_parts() for the
-// same policy, and be in the order in which it returned them.
-[[nodiscard]] Policy without_parts(const Policy& policy, std::span<const PolicyPart* const> parts);
+// Returns a copy of the policy without these parts. They must come from
+// list_removable_policy_parts() for the same policy, and be in the order in which it returned them.
+[[nodiscard]] Policy copy_policy_without_parts(const Policy& policy,
+                                               std::span<const PolicyPart* const> parts);
 
 }  // namespace tempo_admission::policy

@@ -44,7 +44,7 @@ struct ScannedObject {
 };
 
 // A file that is not in a stored ConfigMap, because it comes from an operator resource or a Secret.
-struct PlannedFile {
+struct FileOutsideConfigMap {
   std::string namespace_name;
   kube::PlannedObject object;
   tempo::Text text;
@@ -52,10 +52,9 @@ struct PlannedFile {
 
 // Counts the objects and tenants that each rule and limit of the policy applies to, in the policy's
 // order. Omits built-in rules, and any rule or limit that is off or has expired.
-[[nodiscard]] std::vector<Reach> compute_reach(const Policy& policy,
-                                               std::optional<std::chrono::sys_seconds> now,
-                                               const std::vector<ScannedObject>& objects,
-                                               const std::vector<PlannedFile>& files);
+[[nodiscard]] std::vector<Reach> count_matches_of_rules_and_limits(
+    const Policy& policy, std::optional<std::chrono::sys_seconds> now,
+    const std::vector<ScannedObject>& objects, const std::vector<FileOutsideConfigMap>& files);
 
 // Returns a sentence for each of the user's rules that does not select the Service.
 [[nodiscard]] std::vector<std::string> explain_unmatched_user_rules(

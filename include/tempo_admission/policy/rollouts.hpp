@@ -73,7 +73,7 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 
 // Returns whether the webhook reads the ConfigMaps that a workload mounts, and reports their
 // problems to the user who writes the workload.
-[[nodiscard]] bool reviews_mounted_files(const Model& model, const Question& question);
+[[nodiscard]] bool webhook_checks_mounted_config_maps(const Model& model, const Question& question);
 
 // Returns the mode in which the webhook checks the workloads of a namespace. If `namespace_name` is
 // empty, `namespaceModes` is ignored.
@@ -81,7 +81,7 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 
 // Returns whether the finding's rule only warns about an error that the stored object already has.
 // The policy calls that a ratchet.
-[[nodiscard]] bool rule_has_ratchet(const Policy& policy, const Finding& finding);
+[[nodiscard]] bool rule_tolerates_preexisting_errors(const Policy& policy, const Finding& finding);
 
 // Returns the policy's option `strictUpdates`. With that option, the state after each write must be
 // valid, even if the next write might repair it. For example, pointing a working workload at a
@@ -89,7 +89,7 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 [[nodiscard]] bool has_strict_updates(const Policy& policy);
 // Returns whether the policy restricts the values of Tempo's settings, such as the retention or a
 // tenant's ingestion rate.
-[[nodiscard]] bool has_limits(const Policy& policy);
+[[nodiscard]] bool has_limits_on_tempo_settings(const Policy& policy);
 // Returns whether some rule checks a tempo.yaml in a Secret.
 [[nodiscard]] bool checks_secrets(const Policy& policy);
 

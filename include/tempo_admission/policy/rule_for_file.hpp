@@ -15,8 +15,9 @@ namespace tempo_admission::policy {
 // Returns whether the file goes unchecked because its `key` in the ConfigMap is one that no rule
 // expects. That is, some rule for this `format` selects the request's ConfigMap, or would select it
 // with Tempo's label, but reads a different key.
-[[nodiscard]] bool is_under_other_key(const Model& model, const kube::AdmissionRequest& request,
-                                      std::string_view key, TextFormat format);
+[[nodiscard]] bool is_file_under_unexpected_key(const Model& model,
+                                                const kube::AdmissionRequest& request,
+                                                std::string_view key, TextFormat format);
 
 // The webhook refers the user to `scan` for the missing rule. Printing the rule here would reveal
 // parts of the policy.

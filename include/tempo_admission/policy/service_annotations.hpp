@@ -40,8 +40,8 @@ inline constexpr const char* advice_for_shared_annotations =
 
 // Returns the annotation keys that the webhook once added to the Service, and that no rule adds any
 // more. They remain because the webhook never removes an annotation.
-[[nodiscard]] std::vector<std::string> leftover_annotations(const Policy& policy,
-                                                            const Question& question);
+[[nodiscard]] std::vector<std::string> find_obsolete_webhook_annotations(const Policy& policy,
+                                                                         const Question& question);
 
 struct NotSelectedReason {
   std::string reason;
@@ -60,11 +60,11 @@ struct NotSelectedReason {
 // Returns the files from which rules with the option `exact` read annotation values. These files
 // usually come from a mounted Secret. Such a rule refuses any other value, so a Service cannot be
 // checked without the file.
-[[nodiscard]] std::vector<std::string> list_exact_value_files(const Policy& policy);
+[[nodiscard]] std::vector<std::string> list_required_annotation_value_files(const Policy& policy);
 
 // Returns whether the object belongs to Tempo: it has the label app.kubernetes.io/name: tempo, or
 // comes from a chart that the policy lists under `recognize`.
-[[nodiscard]] bool is_recognized(const Policy& policy, const kube::Object& object);
+[[nodiscard]] bool is_recognized_as_tempo_object(const Policy& policy, const kube::Object& object);
 
 // Returns whether the rules are likely to add prometheus.io/scrape to this workload's Service. The
 // rules are matched against the workload, because charts give it the same name and labels.

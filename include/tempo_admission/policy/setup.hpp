@@ -67,7 +67,7 @@ struct Setup {
 
   // Returns the tenant names that never reach Tempo, because the gateway replaces them. Overrides
   // under such a name apply to nobody.
-  [[nodiscard]] std::set<std::string> replaced_names() const {
+  [[nodiscard]] std::set<std::string> tenant_names_replaced_by_gateway() const {
     std::set<std::string> names;
     for (const auto& [name, id] : tenant_ids) names.insert(name);
     for (const auto& [name, id] : tenant_ids) names.erase(id);

@@ -16,7 +16,7 @@
 namespace tempo_admission::policy {
 
 // Describes where one Tempo installation keeps its traces, and for how long.
-struct Store {
+struct TraceStore {
   // Identifies the bucket and prefix in normalized form, so that different spellings are equal. The
   // address is only compared, and never shown.
   std::string address;
@@ -33,8 +33,8 @@ struct Store {
 // Returns the store of the installation that `setup` describes. `setup.version` must be set.
 // Returns nullopt if the installation uses no object store, or if the address or some tenants are
 // unknown.
-[[nodiscard]] std::optional<Store> find_trace_store(const Policy& policy, const Setup& setup,
-                                                    std::string_view namespace_name);
+[[nodiscard]] std::optional<TraceStore> find_trace_store(const Policy& policy, const Setup& setup,
+                                                         std::string_view namespace_name);
 
 // Compares two installations that share a store. Returns a finding if the checked installation
 // deletes traces that the other is configured to keep.

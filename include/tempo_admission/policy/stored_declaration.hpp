@@ -16,7 +16,7 @@
 
 namespace tempo_admission::policy {
 
-struct StoredDeclaration {
+struct StoredDeclaredTenants {
   // The errors and warnings that the policy's rules report for the ConfigMap.
   std::vector<Finding> findings;
   // The declaration's files, concatenated. A hash of this text identifies what was provisioned.
@@ -39,8 +39,8 @@ struct StoredDeclaration {
 //
 // The result's `objects` is an error if no rule for declared tenants selects the ConfigMap. It is
 // also an error if any finding is, even under a rule that is not enforced.
-[[nodiscard]] StoredDeclaration read_stored_declaration(const Policy& policy,
-                                                        const kube::Object& config_map,
-                                                        std::chrono::sys_seconds now);
+[[nodiscard]] StoredDeclaredTenants read_declared_tenants_config_map(const Policy& policy,
+                                                                     const kube::Object& config_map,
+                                                                     std::chrono::sys_seconds now);
 
 }  // namespace tempo_admission::policy

@@ -24,18 +24,18 @@ namespace tempo_admission::policy {
 
 // A Helm value whose path is known, but whose content is not. The class infers from the path which
 // of Tempo's per-tenant limits the value may set.
-class UnknownValue {
+class UnknownHelmValue {
  public:
   // Borrows the path, for example "overrides.shop.ingestion.rate_limit_bytes".
-  explicit UnknownValue(std::string_view path);
+  explicit UnknownHelmValue(std::string_view path);
 
   // Returns whether the value sets this limit of Tempo, such as "ingestion.rate_limit_bytes". Only
   // the last keys of the two paths are compared.
-  [[nodiscard]] bool sets_limit(std::string_view limit) const;
+  [[nodiscard]] bool sets_tenant_limit(std::string_view limit) const;
   // Returns whether the path shows which of Tempo's per-tenant limits the value sets. True for the
   // path of a single limit, and for one that sets none, like "gateway.port". False for a path like
   // "overrides", which may contain any limit.
-  [[nodiscard]] bool has_known_effect() const;
+  [[nodiscard]] bool has_known_effect_on_tenant_limits() const;
   // Returns whether the value belongs to this tenant, as "overrides.shop.ingestion" belongs to the
   // tenant shop.
   [[nodiscard]] bool is_in_overrides_of(std::string_view tenant) const;

@@ -33,16 +33,16 @@ struct WorkloadChange {
 
 // Returns the finding that an update may lose traces, because its files are too large to compare.
 // Returns nothing if the policy has turned off the check for losses.
-[[nodiscard]] std::vector<Loss> make_too_large_losses(const Policy& policy,
-                                                      const Question& question);
+[[nodiscard]] std::vector<Loss> make_too_large_to_compare_findings(const Policy& policy,
+                                                                   const Question& question);
 
 // Returns a finding with the code in `info` if Tempo ignores the retention in tempo.yaml, and uses
 // a shorter default. Either the compactor or the backend worker deletes old traces, and each reads
 // a different retention field. The default applies if the file sets only the field of the module
 // that does not run.
-[[nodiscard]] std::optional<Diagnostic> check_unread_retention(const Policy& policy,
-                                                               const Setup& setup,
-                                                               const FindingInfo& info,
-                                                               SharedWork work = {});
+[[nodiscard]] std::optional<Diagnostic> check_for_ignored_retention_setting(const Policy& policy,
+                                                                            const Setup& setup,
+                                                                            const FindingInfo& info,
+                                                                            SharedWork work = {});
 
 }  // namespace tempo_admission::policy

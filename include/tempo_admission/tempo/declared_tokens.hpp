@@ -28,7 +28,7 @@ enum class Expiry : std::uint8_t { distant, soon, passed };
 
 // Returns " (tenants 'a', 'b')" for the end of a message, or "" without tenants. After about 200
 // bytes, the list ends with "and N more".
-[[nodiscard]] std::string format_tenants_suffix(const std::set<std::string>& tenants);
+[[nodiscard]] std::string format_tenant_list_in_parentheses(const std::set<std::string>& tenants);
 
 // Returns whether the finding's message already identifies its token and that token's tenants. Such
 // a message is understandable without a position in the file.
@@ -36,6 +36,6 @@ enum class Expiry : std::uint8_t { distant, soon, passed };
 
 // Appends "; the same holds for token 'NAME'" to the message of `finding`. `duplicate` must be the
 // same finding for another token.
-void merge_token_into_message(Diagnostic& finding, const Diagnostic& duplicate);
+void append_duplicate_token_to_message(Diagnostic& finding, const Diagnostic& duplicate);
 
 }  // namespace tempo_admission::tempo

@@ -10,6 +10,6 @@ namespace tempo_admission::tempo {
 // Returns whether everything in the directory `path` is certainly lost when the container is
 // replaced. That requires that all mounts are known, and that no persistent volume holds the
 // directory or a part of it. An emptyDir is not persistent.
-[[nodiscard]] bool is_lost_with_container(std::string_view path, const TempoContainer& container);
+[[nodiscard]] bool is_directory_ephemeral(std::string_view path, const TempoContainer& container);
 
 }  // namespace tempo_admission::tempo

@@ -101,8 +101,8 @@ class EffectiveConfig {
   // Returns the containers, or one placeholder without flags if none is known.
   [[nodiscard]] std::span<const TempoContainer> processes() const;
   [[nodiscard]] Modules modules_of_process(const TempoContainer& process) const;
-  [[nodiscard]] Setting value_in_process(const TempoContainer& process,
-                                         std::string_view field) const;
+  [[nodiscard]] Setting setting_in_container(const TempoContainer& process,
+                                             std::string_view field) const;
   [[nodiscard]] std::string_view doubt_about(std::string_view field) const;
 
   // Each of these three returns nullopt if its source does not set the field.
@@ -113,16 +113,15 @@ class EffectiveConfig {
                                                            std::string_view field) const;
   // Expands the variables in `raw_value` with the literal values from the pod spec's `env`. Returns
   // nullopt if a variable has no such value, or if the containers that use the field disagree.
-  [[nodiscard]] std::optional<Setting> setting_from_literal_variables(const std::string* raw_value,
-                                                                      std::string_view field,
-                                                                      Position position) const;
+  [[nodiscard]] std::optional<Setting> setting_with_pod_variables_expanded(
+      const std::string* raw_value, std::string_view field, Position position) const;
   [[nodiscard]] Setting setting_from_file_or_default(std::string_view field) const;
 
-  [[nodiscard]] Setting config_value_as_limit(const std::string& field) const;
+  [[nodiscard]] Setting tenant_limit_from_config_field(const std::string& field) const;
   [[nodiscard]] bool workers_apply_retention() const;
-  void add_process_retention(Retentions& result) const;
+  void set_compactor_or_worker_retention(Retentions& result) const;
   void add_tenant_retentions(Retentions& result) const;
-  [[nodiscard]] std::string_view explain_unknown_tenants(const Setting& path) const;
+  [[nodiscard]] std::string_view explain_why_tenants_may_be_missing(const Setting& path) const;
 
   ConfigSources sources_;
 };

@@ -45,6 +45,7 @@ struct ClientPorts {
 // Returns the HTTP port that a Helm chart hard-codes in its Services, or nullopt if there is none.
 // Tempo and its probes should use that port. A Service that targets port 3200 is assumed to come
 // from a chart.
-[[nodiscard]] std::optional<std::int64_t> fixed_http_port(const TempoContainer& container);
+[[nodiscard]] std::optional<std::int64_t> http_port_hard_coded_by_chart(
+    const TempoContainer& container);
 
 }  // namespace tempo_admission::tempo

@@ -12,7 +12,7 @@ namespace tempo_admission::tempo {
 
 // Returns a warning if `after` runs fewer live-stores than `before`. With several zones, the
 // largest zone counts. Returns nullopt if a replica count is unknown.
-[[nodiscard]] std::optional<Diagnostic> check_fewer_live_stores(
+[[nodiscard]] std::optional<Diagnostic> check_live_store_scale_down(
     std::span<const TempoContainer> before, std::span<const TempoContainer> after);
 
 }  // namespace tempo_admission::tempo

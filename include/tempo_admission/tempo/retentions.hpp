@@ -40,14 +40,14 @@ struct Retentions {
 
   // Returns false if `blocks` may be incomplete, for example because the overrides file is not
   // available or a ${VARIABLE} adds tenants.
-  [[nodiscard]] bool has_all_entries() const { return unknown_tenants.is_known(); }
+  [[nodiscard]] bool are_all_tenants_known() const { return unknown_tenants.is_known(); }
   // Returns null if the tenant has no entry.
   [[nodiscard]] const TenantBlock* find_tenant_block(std::string_view tenant) const;
   // Returns the retention of the tenant with the entry `tenant_block`. For null, the "*" entry or
   // the defaults apply.
-  [[nodiscard]] const Setting& retention_for_block(const TenantBlock* tenant_block) const;
+  [[nodiscard]] const Setting& retention_for_tenant_entry(const TenantBlock* tenant_block) const;
   [[nodiscard]] const Setting& retention_of(std::string_view tenant) const {
-    return retention_for_block(find_tenant_block(tenant));
+    return retention_for_tenant_entry(find_tenant_block(tenant));
   }
 };
 

@@ -39,7 +39,7 @@ BaseTree::BaseTree(const CheckCommand& command)
       base_root_(working_directory_ / command.base),
       current_root_(working_directory_) {}
 
-void BaseTree::exclude_base(CheckCommand& command) const {
+void BaseTree::add_base_to_excludes(CheckCommand& command) const {
   std::error_code ignored;
   command.excluded.push_back("./" + fs::proximate(base_root_, current_root_, ignored).string());
 }
@@ -63,18 +63,18 @@ Result<BaseTree> BaseTree::open(CheckCommand& command) {
     }
     if (file != argument.string()) tree.prefix_ = (argument / "").lexically_normal();
   }
-  tree.exclude_base(command);
+  tree.add_base_to_excludes(command);
   return tree;
 }
 
-BaseTree BaseTree::open_for_first_path(CheckCommand& command) {
+BaseTree BaseTree::open_as_copy_of_first_path(CheckCommand& command) {
   BaseTree tree(command);
   tree.base_command_.files = {"."};
   tree.current_root_ = tree.working_directory_ / command.files.front();
   std::error_code ignored;
   if (!fs::is_directory(tree.current_root_, ignored))
     tree.current_root_ = tree.current_root_.parent_path();
-  tree.exclude_base(command);
+  tree.add_base_to_excludes(command);
   return tree;
 }
 

@@ -20,7 +20,7 @@ class BaseTree {
   [[nodiscard]] static Result<BaseTree> open(CheckCommand& command);
   // Like open(), but always treats the base as an older copy of the command's first path. If that
   // path is a file, the base is a copy of the file's directory.
-  [[nodiscard]] static BaseTree open_for_first_path(CheckCommand& command);
+  [[nodiscard]] static BaseTree open_as_copy_of_first_path(CheckCommand& command);
 
   // Changes into the base directory, and calls `visit` with a copy of the command whose paths are
   // relative to the base. No other thread may run meanwhile.
@@ -44,7 +44,7 @@ class BaseTree {
   [[nodiscard]] const std::filesystem::path& root_directory(Side side) const {
     return side == Side::base ? base_root_ : current_root_;
   }
-  void exclude_base(CheckCommand& command) const;
+  void add_base_to_excludes(CheckCommand& command) const;
 
   CheckCommand base_command_;
   std::filesystem::path working_directory_;

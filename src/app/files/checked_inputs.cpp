@@ -48,7 +48,8 @@ check::CheckRun check_group(const CheckCommand& command, const policy::Policy& p
   return run;
 }
 
-std::size_t count_client_files(const Inputs& inputs, std::span<const discovery::Link> links) {
+std::size_t count_files_with_tempo_addresses(const Inputs& inputs,
+                                             std::span<const discovery::Link> links) {
   std::set<std::string> unlinked_files = inputs.possible_clients;
   for (const discovery::Link& link : links) unlinked_files.erase(link.reference.place.file);
   return inputs.possible_clients.size() - unlinked_files.size();
@@ -90,7 +91,8 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
                                       .of_releases = release_services});
   check::CheckReport report = check::check_links(policy, command.options, links);
   check::check_installations(policy, command.options, std::move(parts), report);
-  return {in_users_files(std::move(report), inputs), count_client_files(inputs, links)};
+  return {in_users_files(std::move(report), inputs),
+          count_files_with_tempo_addresses(inputs, links)};
 }
 
 check::CheckReport in_users_files(check::CheckReport report, const Inputs& inputs) {

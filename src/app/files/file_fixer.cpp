@@ -28,7 +28,8 @@ namespace {
 
 // Prints a diff in diff mode, prints the fixed contents for standard input, and otherwise replaces
 // the file.
-Result<void> write_fixed(FixMode mode, const NamedText& before, const std::string& after) {
+Result<void> write_or_print_fixed_file(FixMode mode, const NamedText& before,
+                                       const std::string& after) {
   if (mode == FixMode::diff)
     print_text(check::line_diff(one_terminal_line(before.file), as_utf8(before.text).value_or(""),
                                 as_utf8(after).value_or("")));
@@ -63,15 +64,16 @@ check::CheckRun fix_files(const CheckCommand& command, GitIgnore& git, const pol
       notes.push_back(before.file + ": not fixed: Git ignores it; name the file to fix it");
       return {};
     }
-    return write_fixed(command.fix, before, after).map([&] {
+    return write_or_print_fixed_file(command.fix, before, after).map([&] {
       if (std::exchange(final_texts.back().text, after) == after) return;
       has_changed = true;
       notes.push_back(before.file + (is_preview ? ": can be fixed" : ": fixed"));
     });
   };
-  auto run = check::fix_all(policy, options, std::move(texts), {write, is_preview});
+  auto run = check::apply_automatic_fixes(policy, options, std::move(texts), {write, is_preview});
   if (!has_skipped_file) return run;
-  // The report of fix_all() assumes that every fix was written, so check the files again.
+  // The report of apply_automatic_fixes() assumes that every fix was written, so check the files
+  // again.
   run.report = check::check_all(policy, options, std::move(final_texts)).report;
   run.fix_notes = std::move(notes);
   for (check::CheckResult& result : run.report.results) {

@@ -11,9 +11,9 @@
 
 namespace tempo_admission::app {
 
-// Runs check::fix_all() and writes the results. Skips files that Git ignores, because Git could not
-// restore them, unless they are listed on the command line. The report includes the findings of
-// skipped files. Call this only on the main thread.
+// Runs check::apply_automatic_fixes() and writes the results. Skips files that Git ignores, because
+// Git could not restore them, unless they are listed on the command line. The report includes the
+// findings of skipped files. Call this only on the main thread.
 [[nodiscard]] check::CheckRun fix_files(const CheckCommand& command, GitIgnore& git,
                                         const policy::Policy& policy,
                                         const check::CheckOptions& options,

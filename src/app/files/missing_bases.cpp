@@ -84,7 +84,7 @@ std::optional<fs::path> resolve_included_file(const fs::path& path, const fs::pa
 
 // Returns whether the files contain a Tempo installation, or a file that seems to belong to Tempo
 // but cannot be checked.
-bool contains_tempo(const std::vector<std::string>& files, const fs::path& root) {
+bool contains_tempo_installation(const std::vector<std::string>& files, const fs::path& root) {
   check::Planner planner("default");
   for (const std::string& file : files) {
     const NamedText text{file, read_utf8_file(file).value_or("")};
@@ -122,19 +122,19 @@ class MissingBaseFinder {
 
   // Returns the directories of the kustomization's bases that contain Tempo but are not on the
   // command line. The result does not include the kustomization's own directory.
-  Paths missing_directories_of(const fs::path& kustomization) {
+  Paths missing_base_directories_of(const fs::path& kustomization) {
     Paths missing;
     for (const fs::path& path : paths_included_by(kustomization)) {
-      if (is_covered_by_arguments(path)) continue;
+      if (is_within_command_line_paths(path)) continue;
       const auto [cached, is_new] = missing_by_path_.try_emplace(path);
-      if (is_new) cached->second = find_missing_directories(path, directory_of(kustomization));
+      if (is_new) cached->second = find_missing_base_directories(path, directory_of(kustomization));
       missing.insert(cached->second.begin(), cached->second.end());
     }
     return missing;
   }
 
  private:
-  [[nodiscard]] bool is_covered_by_arguments(const fs::path& path) const {
+  [[nodiscard]] bool is_within_command_line_paths(const fs::path& path) const {
     const std::string name = path == "." ? "" : path.native() + '/';
     for (auto end = name.size();; end = name.rfind('/', end - 2) + 1) {
       const auto rest = std::string_view(name).substr(end);
@@ -165,8 +165,8 @@ class MissingBaseFinder {
     return files;
   }
 
-  [[nodiscard]] Paths find_missing_directories(const fs::path& path,
-                                               const fs::path& overlay) const {
+  [[nodiscard]] Paths find_missing_base_directories(const fs::path& path,
+                                                    const fs::path& overlay) const {
     const auto git_root = find_git_root(real_path(overlay));
     const fs::path root = git_root.value_or(real_path("."));
     if (!git_root && !is_within(real_path(path), root)) {
@@ -176,8 +176,8 @@ class MissingBaseFinder {
     const auto files = collect_included_files(path, overlay, root);
     Paths directories;
     for (const std::string& file : files)
-      if (!is_covered_by_arguments(file)) directories.insert(directory_of(file));
-    return !directories.empty() && contains_tempo(files, root) ? directories : Paths();
+      if (!is_within_command_line_paths(file)) directories.insert(directory_of(file));
+    return !directories.empty() && contains_tempo_installation(files, root) ? directories : Paths();
   }
 
   const CheckCommand& command_;
@@ -194,7 +194,7 @@ std::vector<Gap> missing_bases(const CheckCommand& command, const FoundFiles& fo
   for (const FoundFile& file : found_files.files) {
     if (!discovery::is_kustomization(file.name)) continue;
     if (!finder) finder.emplace(command, found_files);
-    Paths paths = finder->missing_directories_of(file.name);
+    Paths paths = finder->missing_base_directories_of(file.name);
     if (paths.empty()) continue;
     paths.insert(directory_of(file.name));
     gaps.push_back({.place = {file.name},

@@ -20,8 +20,9 @@
 namespace tempo_admission::app {
 namespace {
 
-check::CheckRun resolve_group(const policy::Policy& policy, const check::CheckOptions& options,
-                              const Inputs& inputs, const check::Group& group) {
+check::CheckRun read_installations_in_group(const policy::Policy& policy,
+                                            const check::CheckOptions& options,
+                                            const Inputs& inputs, const check::Group& group) {
   std::vector<std::string> read_failures;
   auto texts = read(group.files, inputs, read_failures);
   auto run = check::resolve_all(policy, check::options_for_group(group, options), std::move(texts));
@@ -29,7 +30,7 @@ check::CheckRun resolve_group(const policy::Policy& policy, const check::CheckOp
   return run;
 }
 
-void record_unjudged_files(const check::CheckReport& report, ReadState& result) {
+void record_unchecked_files(const check::CheckReport& report, LoadedInstallations& result) {
   for (const check::NotJudgedObject& object : report.not_judged) {
     if (!object.installation.empty()) continue;
     result.warnings.push_back(object.file + ": " + object.reason);
@@ -42,7 +43,7 @@ void record_unjudged_files(const check::CheckReport& report, ReadState& result) 
 StateReader::StateReader(const check::Plan& plan) : plan_(plan) {
   for (const discovery::Installation& installation : plan.installations)
     if (!installation.is_rendered) parts_.push_back({installation});
-  record_unjudged_files(plan.report, result_);
+  record_unchecked_files(plan.report, result_);
 }
 
 void StateReader::add(check::CheckRun& run, const check::Group& group) {
@@ -56,22 +57,26 @@ void StateReader::add(check::CheckRun& run, const check::Group& group) {
   }
   if (!run.failures.empty()) result_.state.unjudged.insert(group.files.begin(), group.files.end());
   std::ranges::copy(run.failures, std::back_inserter(result_.failures));
-  record_unjudged_files(run.report, result_);
+  record_unchecked_files(run.report, result_);
 }
 
-ReadState StateReader::finish(const policy::Policy& policy, const check::CheckOptions& options) && {
-  result_.state.installed = check::join_parts(policy, options.tempo, std::move(parts_));
+LoadedInstallations StateReader::finish(const policy::Policy& policy,
+                                        const check::CheckOptions& options) && {
+  result_.state.installed =
+      check::merge_partial_installations(policy, options.tempo, std::move(parts_));
   return std::move(result_);
 }
 
-ReadState read_state(const policy::Policy& policy, const check::CheckOptions& options,
-                     const Inputs& inputs, std::size_t threads) {
+LoadedInstallations read_state(const policy::Policy& policy, const check::CheckOptions& options,
+                               const Inputs& inputs, std::size_t threads) {
   StateReader state(inputs.plan);
   const auto& groups = inputs.plan.groups;
   auto group = groups.begin();
   work_in_order(
       groups.size(), threads,
-      [&](std::size_t index) { return resolve_group(policy, options, inputs, groups[index]); },
+      [&](std::size_t index) {
+        return read_installations_in_group(policy, options, inputs, groups[index]);
+      },
       [&](check::CheckRun run) { state.add(run, *group++); });
   return std::move(state).finish(policy, options);
 }

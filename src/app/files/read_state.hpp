@@ -14,7 +14,7 @@
 
 namespace tempo_admission::app {
 
-struct ReadState {
+struct LoadedInstallations {
   check::State state;
   std::vector<std::string> failures;  // one message for each unreadable file
   // One message for each file that could not be checked and belongs to no installation.
@@ -29,18 +29,19 @@ class StateReader {
 
   // Takes the partial installations out of `run`, the result for `group`, and records its failures.
   void add(check::CheckRun& run, const check::Group& group);
-  [[nodiscard]] ReadState finish(const policy::Policy& policy,
-                                 const check::CheckOptions& options) &&;
+  [[nodiscard]] LoadedInstallations finish(const policy::Policy& policy,
+                                           const check::CheckOptions& options) &&;
 
  private:
   const check::Plan& plan_;
   std::vector<check::ResolvedInstallation> parts_;
-  ReadState result_;
+  LoadedInstallations result_;
 };
 
 // Builds the installations from the input files, without applying any rule. Up to `threads` groups
 // of files are read at a time.
-[[nodiscard]] ReadState read_state(const policy::Policy& policy, const check::CheckOptions& options,
-                                   const Inputs& inputs, std::size_t threads);
+[[nodiscard]] LoadedInstallations read_state(const policy::Policy& policy,
+                                             const check::CheckOptions& options,
+                                             const Inputs& inputs, std::size_t threads);
 
 }  // namespace tempo_admission::app

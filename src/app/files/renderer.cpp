@@ -38,7 +38,7 @@ namespace tempo_admission::app {
 namespace {
 
 namespace fs = std::filesystem;
-using discovery::ToolRun;
+using discovery::RenderCommand;
 using Arguments = std::vector<std::string>;
 
 // The name prefix of the temporary staging directories. A recursive copy skips such directories,
@@ -46,7 +46,7 @@ using Arguments = std::vector<std::string>;
 constexpr std::string_view stage_prefix = "tempo-admission-stage-";
 
 // Returns the commands that can run the tool, in the order in which they are tried.
-std::vector<Arguments> candidate_commands(Renderer renderer) {
+std::vector<Arguments> commands_to_try_for(Renderer renderer) {
   if (renderer == Renderer::helm) return {Arguments{"helm"}};
   if (renderer == Renderer::compose)
     return {Arguments{"docker-compose"}, Arguments{"docker", "compose"}};
@@ -79,7 +79,8 @@ Arguments environment_for(Renderer renderer) {
 }
 
 // A symlink is recreated with the same target, so the tool treats it as it would in the repository.
-void copy_file_to_stage(const fs::path& from, fs::file_status status, const fs::path& to) {
+void copy_file_to_staging_directory(const fs::path& from, fs::file_status status,
+                                    const fs::path& to) {
   fs::create_directories(to.parent_path());
   if (is_symlink(status)) fs::create_symlink(fs::weakly_canonical(fs::absolute(from)), to);
   if (is_regular_file(status)) fs::copy_file(from, to);
@@ -87,17 +88,18 @@ void copy_file_to_stage(const fs::path& from, fs::file_status status, const fs::
 
 // Copies recursively. Existing entries are never overwritten, so nothing is written through a
 // symlink.
-void copy_to_stage(const fs::path& from, const fs::path& to) {
+void copy_tree_to_staging_directory(const fs::path& from, const fs::path& to) {
   if (DeferredEnd::is_requested()) return;
   const auto status = fs::symlink_status(from);
   const auto destination_status = fs::symlink_status(to);
   const bool merges_directories = is_directory(destination_status) && is_directory(status);
   if (exists(destination_status) && !merges_directories) return;
-  if (!is_directory(status)) return copy_file_to_stage(from, status, to);
+  if (!is_directory(status)) return copy_file_to_staging_directory(from, status, to);
   fs::create_directories(to);
   for (const fs::directory_entry& entry : fs::directory_iterator(from)) {
     const fs::path name = entry.path().filename();
-    if (name != ".git" && !name.native().starts_with(stage_prefix)) copy_to_stage(entry, to / name);
+    if (name != ".git" && !name.native().starts_with(stage_prefix))
+      copy_tree_to_staging_directory(entry, to / name);
   }
 }
 
@@ -117,12 +119,12 @@ class RenderJob {
     if (DeferredEnd::is_requested()) return failure("interrupted");
     for (const auto& [path, text] : render.texts) write(path, text);
     for (const auto& [path, from] : render.copies)
-      copy_to_stage(from.empty() ? "." : from, staging_directory() / path);
+      copy_tree_to_staging_directory(from.empty() ? "." : from, staging_directory() / path);
     Result<std::string> output;
-    for (const ToolRun& tool_run : render.runs) {
+    for (const RenderCommand& tool_run : render.runs) {
       errors_.clear();
       output = run(tool_run);
-      if (!output) output = retry_download(tool_run, output);
+      if (!output) output = retry_chart_download(tool_run, output);
       if (!output) return tl::unexpected(output.error());
       if (!tool_run.output_file.empty()) write(tool_run.output_file, *output);
     }
@@ -155,8 +157,8 @@ class RenderJob {
       throw std::system_error(errno, std::generic_category());
   }
 
-  Result<std::string> run(const ToolRun& run) {
-    const auto commands = candidate_commands(run.renderer);
+  Result<std::string> run(const RenderCommand& run) {
+    const auto commands = commands_to_try_for(run.renderer);
     Result<std::string> output = failure(commands[0][0] + " is not in PATH");
     for (Arguments command_line : commands) {
       const auto program = find_program(command_line[0]);
@@ -179,7 +181,8 @@ class RenderJob {
 
   // Retries a failed chart download: with plain HTTP for a registry on localhost (as Docker
   // allows), or with the user's stored credentials. Returns `first_failure` if neither could help.
-  Result<std::string> retry_download(ToolRun retry, const Result<std::string>& first_failure) {
+  Result<std::string> retry_chart_download(RenderCommand retry,
+                                           const Result<std::string>& first_failure) {
     Arguments& arguments = retry.arguments;
     const auto is_local = arguments.back().starts_with("oci://127.0.0.1:") ||
                           arguments.back().starts_with("oci://localhost:");
@@ -189,19 +192,19 @@ class RenderJob {
     }
     const bool may_lack_credentials =
         stderr_contains(": 401") || stderr_contains(": 403") || stderr_contains(": 404");
-    return may_lack_credentials ? retry_with_repository_name(std::move(retry), first_failure)
+    return may_lack_credentials ? retry_with_helm_repository_name(std::move(retry), first_failure)
                                 : first_failure;
   }
 
   // Retries with the repository's name in place of its URL, because Helm sends stored credentials
   // only when a repository is referred to by name.
-  Result<std::string> retry_with_repository_name(ToolRun retry,
-                                                 const Result<std::string>& first_failure) {
+  Result<std::string> retry_with_helm_repository_name(RenderCommand retry,
+                                                      const Result<std::string>& first_failure) {
     Arguments& arguments = retry.arguments;
     const auto flag = std::ranges::find_if(
         arguments, [](auto& argument) { return argument.starts_with("--repo="); });
     if (flag == arguments.end()) return first_failure;
-    const std::string name = find_repository_name(flag->substr(flag->find('=') + 1));
+    const std::string name = find_helm_repository_name(flag->substr(flag->find('=') + 1));
     if (name.empty()) return first_failure;
     arguments.erase(flag);
     arguments.back().insert(0, name + '/');
@@ -210,7 +213,7 @@ class RenderJob {
   }
 
   // Returns the name that the user gave this URL with `helm repo add`, or "" if there is none.
-  std::string find_repository_name(const std::string& address) {
+  std::string find_helm_repository_name(const std::string& address) {
     std::istringstream repositories(run({.arguments = {"repo", "list"}}).value_or(""));
     for (std::string name, url; repositories >> name >> url;)
       if (url == address || url == address + '/' || url + '/' == address) return name;

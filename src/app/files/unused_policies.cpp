@@ -21,7 +21,7 @@ namespace {
 // Returns whether the file holds a valid policy that differs from the built-in one. The comparison
 // filters out the values files of unrelated charts: those may have an empty `policy` key, which
 // loads successfully as the built-in policy.
-bool is_custom_policy(const std::string& file) {
+bool is_non_default_policy_file(const std::string& file) {
   PolicyChoice choice;
   choice.values = ValueFiles::left_out;
   const auto text = read_policy_text(file, FileKind::regular);
@@ -43,7 +43,7 @@ bool may_be_policy(std::string_view text) {
 Lines note_on_unused_policies(const std::set<std::string>& files) {
   constexpr std::size_t max_listed = 3;
   Lines policies;
-  std::ranges::copy_if(files, std::back_inserter(policies), is_custom_policy);
+  std::ranges::copy_if(files, std::back_inserter(policies), is_non_default_policy_file);
   if (policies.empty()) return {};
   return {"using the built-in policy, and not " + first_few(policies, max_listed) +
           "; to apply yours, add " +

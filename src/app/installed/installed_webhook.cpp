@@ -34,7 +34,7 @@
 namespace tempo_admission::app {
 namespace {
 
-bool is_our_registration(const kube::Object& configuration) {
+bool is_our_webhook_configuration(const kube::Object& configuration) {
   for (const auto& [i, webhook] : configuration.json()["webhooks"])
     if (webhook["name"].string_or_empty().ends_with(".tempo-admission.io")) return true;
   return false;
@@ -43,7 +43,8 @@ bool is_our_registration(const kube::Object& configuration) {
 // Returns the selector requirements that all webhooks of the configuration share. `field` is
 // "namespaceSelector" or "objectSelector". Requirements on app.kubernetes.io/name are left out,
 // because they come from the policy's rules.
-kube::LabelSelector common_selector(const kube::Object& configuration, const char* field) {
+kube::LabelSelector selector_shared_by_all_webhooks(const kube::Object& configuration,
+                                                    const char* field) {
   std::optional<kube::LabelSelector> common;
   for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
     // Skip a webhook without rules, which is how the chart disables an obsolete webhook.
@@ -59,8 +60,8 @@ kube::LabelSelector common_selector(const kube::Object& configuration, const cha
 }
 
 // Skips webhooks without rules. A missing failurePolicy means `Fail`, as in Kubernetes.
-CalledWebhooks called_webhooks(const kube::Object& configuration) {
-  CalledWebhooks called;
+ActiveWebhooks read_active_webhooks(const kube::Object& configuration) {
+  ActiveWebhooks called;
   for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
     std::vector<std::string_view> resources;
     for (const auto& [j, rule] : webhook["rules"])
@@ -78,7 +79,8 @@ CalledWebhooks called_webhooks(const kube::Object& configuration) {
 
 // Removes the selector requirements that only exclude namespaces which the policy exempts anyway.
 // If no requirement remains, the scan does not have to list Namespaces.
-void drop_exempt_namespaces(const std::vector<std::string>& exempt, kube::LabelSelector& selector) {
+void drop_requirements_for_exempt_namespaces(const std::vector<std::string>& exempt,
+                                             kube::LabelSelector& selector) {
   std::erase_if(selector.requirements, [&](const kube::SelectorRequirement& requirement) {
     return policy::excludes_namespaces_by_name(requirement) &&
            std::ranges::all_of(requirement.values,
@@ -87,9 +89,9 @@ void drop_exempt_namespaces(const std::vector<std::string>& exempt, kube::LabelS
 }
 
 // A view of the container that runs `serve` in a Deployment. The Deployment must outlive it.
-class ServingContainer {
+class WebhookContainer {
  public:
-  explicit ServingContainer(const kube::Object& deployment)
+  explicit WebhookContainer(const kube::Object& deployment)
       : pod_(deployment.json()["spec"]["template"]["spec"]),
         namespace_name_(deployment.namespace_name()) {
     for (const auto& [i, container] : pod_["containers"])
@@ -125,7 +127,7 @@ class ServingContainer {
     return std::string(value);
   }
 
-  [[nodiscard]] bool has_switch(const std::string& flag, std::string_view variable) const {
+  [[nodiscard]] bool is_boolean_flag_set(const std::string& flag, std::string_view variable) const {
     for (const auto& [i, argument] : container_["args"])
       if (argument.string() == flag) return true;
     return is_one_of(flag_or_env_value(flag, variable), {"true", "1", "yes", "on"});
@@ -141,7 +143,7 @@ class ServingContainer {
     return {std::string(source["name"].string_or_empty()), path.substr(slash + 1)};
   }
 
-  [[nodiscard]] std::string path_of_values_secret() const {
+  [[nodiscard]] std::string api_path_of_values_dir_secret() const {
     const kube::JsonValue volume =
         volume_mounted_at(flag_or_env_value("--values-dir", "TEMPO_ADMISSION_VALUES_DIR"));
     const std::string_view name = volume["secret"]["secretName"].string_or_empty();
@@ -165,7 +167,7 @@ class ServingContainer {
   kube::JsonValue container_;
 };
 
-PolicyChoice read_webhook_policy_flags(const ServingContainer& container, PolicyChoice choice) {
+PolicyChoice read_webhook_policy_flags(const WebhookContainer& container, PolicyChoice choice) {
   const std::string source = container.flag_or_env_value("--policy", "TEMPO_ADMISSION_POLICY");
   choice.source = source.empty() ? PolicyChoice().source : source;
   choice.own_namespace =
@@ -179,7 +181,7 @@ PolicyChoice read_webhook_policy_flags(const ServingContainer& container, Policy
   return choice;
 }
 
-policy::Mode read_webhook_mode(const ServingContainer& container, const ReadyPolicy& ready) {
+policy::Mode read_webhook_mode(const WebhookContainer& container, const ReadyPolicy& ready) {
   using enum policy::Mode;
   for (const policy::Mode mode : {off, audit, warn, enforce})
     if (container.flag_or_env_value("--mode", "TEMPO_ADMISSION_MODE") == to_string(mode))
@@ -265,10 +267,11 @@ class WebhookFinder {
   }
 
   // Returns the validating configuration, or an absent object if the webhook is not registered.
-  Result<kube::Object> find_registration(std::string_view name) {
+  Result<kube::Object> find_validating_configuration(std::string_view name) {
     constexpr std::string_view group = "admissionregistration.k8s.io";
     const auto is_wanted = [&](const kube::Object& configuration) {
-      return is_our_registration(configuration) && (name.empty() || configuration.name() == name);
+      return is_our_webhook_configuration(configuration) &&
+             (name.empty() || configuration.name() == name);
     };
     auto validating = find({group, {}, "validatingwebhookconfigurations"}, "", is_wanted);
     if (!validating || validating->present()) return validating;
@@ -299,7 +302,7 @@ class WebhookFinder {
             if (kube::Object(candidate.json()["spec"]["template"]).labels().find(key) !=
                 value.string())
               return false;
-          return ServingContainer(candidate).exists() &&
+          return WebhookContainer(candidate).exists() &&
                  (selector.size_hint() > 0 || candidate.name() == name);
         });
     if (deployment && !deployment->present())
@@ -309,7 +312,7 @@ class WebhookFinder {
 
   Result<PolicyText> fetch_policy_text(const kube::Object& deployment, const std::string& source) {
     if (source.starts_with(preset_prefix)) return read_policy_text(source);
-    const auto mount_source = ServingContainer(deployment).find_config_map_source(source);
+    const auto mount_source = WebhookContainer(deployment).find_config_map_source(source);
     const std::string namespace_name(deployment.namespace_name());
     const auto config_map =
         find({"", "ConfigMap", "configmaps"}, namespace_name,
@@ -330,9 +333,9 @@ class WebhookFinder {
   std::deque<kube::JsonReader> readers_;
 };
 
-Result<ReadyPolicy> compile_with_secret_values(client::ApiServer& api,
-                                               const InstalledPolicy& installed,
-                                               client::Deadline deadline) {
+Result<ReadyPolicy> compile_policy_with_webhook_secret(client::ApiServer& api,
+                                                       const InstalledPolicy& installed,
+                                                       client::Deadline deadline) {
   if (installed.values_secret.empty()) return failure("the webhook takes them from no Secret");
   const auto response = api.send({.target = installed.values_secret}, deadline);
   if (!response || !response->is_success())
@@ -357,26 +360,27 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
                                                              const PolicyChoice& user_choice,
                                                              client::Deadline deadline) {
   WebhookFinder finder(api, deadline);
-  const auto registration = finder.find_registration(name);
+  const auto registration = finder.find_validating_configuration(name);
   if (!registration) return tl::unexpected(registration.error());
   if (!registration->present()) return std::nullopt;
   const auto deployment = finder.find_webhook_deployment(*registration);
   if (!deployment) return tl::unexpected(deployment.error());
 
-  const ServingContainer container(*deployment);
+  const WebhookContainer container(*deployment);
   PolicyChoice choice = read_webhook_policy_flags(container, user_choice);
   const auto text = finder.fetch_policy_text(*deployment, choice.source);
   if (!text) return tl::unexpected(text.error());
   auto ready = compile_policy(*text, choice);
   if (!ready) return failure("the webhook's policy does not load: " + ready.error().front());
 
-  check::InstalledWebhook webhook{.namespaces = common_selector(*registration, "namespaceSelector"),
-                                  .objects = common_selector(*registration, "objectSelector"),
-                                  .mode = read_webhook_mode(container, *ready)};
+  check::InstalledWebhook webhook{
+      .namespaces = selector_shared_by_all_webhooks(*registration, "namespaceSelector"),
+      .objects = selector_shared_by_all_webhooks(*registration, "objectSelector"),
+      .mode = read_webhook_mode(container, *ready)};
   webhook.checks_workloads =
-      container.has_switch("--read-configmaps", "TEMPO_ADMISSION_READ_CONFIGMAPS") &&
-      called_webhooks(*registration).names.contains("workloads.tempo-admission.io");
-  drop_exempt_namespaces(ready->exempt_namespaces, webhook.namespaces);
+      container.is_boolean_flag_set("--read-configmaps", "TEMPO_ADMISSION_READ_CONFIGMAPS") &&
+      read_active_webhooks(*registration).names.contains("workloads.tempo-admission.io");
+  drop_requirements_for_exempt_namespaces(ready->exempt_namespaces, webhook.namespaces);
   return InstalledPolicy{
       std::string(deployment->namespace_name()) + '/' + std::string(deployment->name()),
       std::string(registration->name()),
@@ -384,16 +388,16 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
       *std::move(ready),
       std::move(choice),
       std::move(webhook),
-      called_webhooks(*registration),
-      container.path_of_values_secret(),
+      read_active_webhooks(*registration),
+      container.api_path_of_values_dir_secret(),
       replicas_of(*deployment),
-      container.has_switch("--events", "TEMPO_ADMISSION_EVENTS"),
+      container.is_boolean_flag_set("--events", "TEMPO_ADMISSION_EVENTS"),
       container.image_tag(),
       std::string(deployment->labels().find(kube::version_label).value_or(""))};
 }
 
 // If a file with a name such as "installed" exists, `source` means that file.
-std::optional<std::string> parse_registration_name(const std::string& source) {
+std::optional<std::string> parse_installed_policy_argument(const std::string& source) {
   constexpr std::string_view prefix = "installed:";
   std::error_code ignored;
   if (!(source + ':').starts_with(prefix) || std::filesystem::is_regular_file(source, ignored))
@@ -417,11 +421,12 @@ Result<InstalledPolicy> require_installed_policy(client::ApiServer& api, std::st
                  "webhook configuration");
 }
 
-void fetch_exact_values(client::ApiServer& api, InstalledPolicy& installed,
-                        client::Deadline deadline) {
-  const std::vector<std::string> files = policy::list_exact_value_files(installed.ready.policy);
+void load_annotation_values_from_secret(client::ApiServer& api, InstalledPolicy& installed,
+                                        client::Deadline deadline) {
+  const std::vector<std::string> files =
+      policy::list_required_annotation_value_files(installed.ready.policy);
   if (files.empty() || installed.choice.values == ValueFiles::read) return;
-  if (auto ready = compile_with_secret_values(api, installed, deadline))
+  if (auto ready = compile_policy_with_webhook_secret(api, installed, deadline))
     installed.ready = *std::move(ready);
   else
     installed.ready.warnings.push_back("Services are not compared with the exact values in " +

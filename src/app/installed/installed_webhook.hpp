@@ -21,7 +21,7 @@
 namespace tempo_admission::app {
 
 // The validating webhooks that the API server calls.
-struct CalledWebhooks {
+struct ActiveWebhooks {
   std::set<std::string> names;
   // The names of the webhooks whose failurePolicy is `Fail`. The key lists the resources that the
   // webhooks match, such as "deployments, statefulsets".
@@ -52,7 +52,7 @@ struct InstalledPolicy {
   ReadyPolicy ready;  // the compiled policy; the webhook's --mode is not yet applied to its rules
   PolicyChoice choice;
   check::InstalledWebhook webhook;
-  CalledWebhooks called;
+  ActiveWebhooks called;
   // The API path of the Secret mounted at the webhook's --values-dir, or empty.
   std::string values_secret;
   Replicas replicas;
@@ -71,7 +71,7 @@ struct InstalledPolicy {
 
 // Parses a value of --policy. Returns NAME for "installed:NAME", "" for "installed", and nullopt
 // for any other value.
-[[nodiscard]] std::optional<std::string> parse_registration_name(const std::string& source);
+[[nodiscard]] std::optional<std::string> parse_installed_policy_argument(const std::string& source);
 
 // Like find_installed_policy(), but returns an error if no webhook is registered.
 [[nodiscard]] Result<InstalledPolicy> require_installed_policy(client::ApiServer& api,
@@ -82,7 +82,7 @@ struct InstalledPolicy {
 // A rule with the option `exact` can require an annotation to equal a value from the webhook's
 // Secret. If the policy has such a rule, this reads the Secret and recompiles the policy with its
 // values. If that fails, it adds a warning to `installed.ready`.
-void fetch_exact_values(client::ApiServer& api, InstalledPolicy& installed,
-                        client::Deadline deadline);
+void load_annotation_values_from_secret(client::ApiServer& api, InstalledPolicy& installed,
+                                        client::Deadline deadline);
 
 }  // namespace tempo_admission::app

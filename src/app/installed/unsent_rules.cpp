@@ -26,13 +26,14 @@
 namespace tempo_admission::app {
 namespace {
 
-void drop_requirements(const kube::LabelSelector& dropped, kube::LabelSelector& selector) {
+void remove_selector_requirements(const kube::LabelSelector& dropped,
+                                  kube::LabelSelector& selector) {
   std::erase_if(selector.requirements, [&](const kube::SelectorRequirement& requirement) {
     return std::ranges::count(dropped.requirements, requirement) > 0;
   });
 }
 
-struct ListedConfiguration {
+struct FetchedWebhookConfiguration {
   bool is_listed = false;  // false if the list request failed, so that nothing is known
   bool exists = false;
   std::vector<policy::Webhook> webhooks;
@@ -40,10 +41,11 @@ struct ListedConfiguration {
   std::string ca_bundle_problem;
 };
 
-ListedConfiguration fetch_webhook_configuration(std::string_view resource, client::ApiServer& api,
-                                                const InstalledPolicy& installed,
-                                                client::Deadline deadline) {
-  ListedConfiguration configuration;
+FetchedWebhookConfiguration fetch_webhook_configuration(std::string_view resource,
+                                                        client::ApiServer& api,
+                                                        const InstalledPolicy& installed,
+                                                        client::Deadline deadline) {
+  FetchedWebhookConfiguration configuration;
   kube::JsonReader reader;
   const auto visit = [&](std::string_view json) -> Result<void> {
     const kube::Object candidate(reader.read({json}).value_or(kube::JsonValue()));
@@ -60,17 +62,17 @@ ListedConfiguration fetch_webhook_configuration(std::string_view resource, clien
       collection_path({"admissionregistration.k8s.io", {}, resource}, {}), visit, deadline);
   configuration.is_listed = last_response && last_response->is_success();
   for (policy::Webhook& webhook : configuration.webhooks) {
-    drop_requirements(installed.webhook.namespaces, webhook.namespaces);
-    drop_requirements(installed.webhook.objects, webhook.objects);
+    remove_selector_requirements(installed.webhook.namespaces, webhook.namespaces);
+    remove_selector_requirements(installed.webhook.objects, webhook.objects);
   }
   return configuration;
 }
 
 // Returns one line for each rule whose objects are not sent to the webhook. The namespaceSelector
 // requirements for which `is_ignored` returns true are disregarded.
-std::vector<std::string> describe_unsent_rules(const policy::Policy& policy,
-                                               policy::RegisteredWebhooks registered,
-                                               const auto& is_ignored) {
+std::vector<std::string> describe_rules_bypassing_webhook(const policy::Policy& policy,
+                                                          policy::RegisteredWebhooks registered,
+                                                          const auto& is_ignored) {
   for (auto* webhooks : {&registered.mutating, &registered.validating})
     for (policy::Webhook& webhook : *webhooks)
       std::erase_if(webhook.namespaces.requirements, is_ignored);
@@ -81,7 +83,7 @@ std::vector<std::string> describe_unsent_rules(const policy::Policy& policy,
   return lines;
 }
 
-std::vector<kube::SelectorRequirement> namespace_requirements(
+std::vector<kube::SelectorRequirement> collect_namespace_selector_requirements(
     const policy::RegisteredWebhooks& registered) {
   std::vector<kube::SelectorRequirement> requirements;
   for (const auto* webhooks : {&registered.mutating, &registered.validating})
@@ -92,8 +94,8 @@ std::vector<kube::SelectorRequirement> namespace_requirements(
 
 }  // namespace
 
-UnsentRules find_unsent_rules(client::ApiServer& api, const InstalledPolicy& installed,
-                              client::Deadline deadline) {
+UnsentRules find_rules_bypassing_webhook(client::ApiServer& api, const InstalledPolicy& installed,
+                                         client::Deadline deadline) {
   const auto mutating =
       fetch_webhook_configuration("mutatingwebhookconfigurations", api, installed, deadline);
   const auto validating =
@@ -111,9 +113,10 @@ UnsentRules find_unsent_rules(client::ApiServer& api, const InstalledPolicy& ins
   unsent.lacks_mutating_config = mutating.is_listed && !mutating.exists;
   unsent.ca_bundle_problem = validating.ca_bundle_problem.empty() ? mutating.ca_bundle_problem
                                                                   : validating.ca_bundle_problem;
-  unsent.lines =
-      describe_unsent_rules(policy, unsent.registered, policy::excludes_namespaces_by_name);
-  for (const kube::SelectorRequirement& requirement : namespace_requirements(unsent.registered))
+  unsent.lines = describe_rules_bypassing_webhook(policy, unsent.registered,
+                                                  policy::excludes_namespaces_by_name);
+  for (const kube::SelectorRequirement& requirement :
+       collect_namespace_selector_requirements(unsent.registered))
     for (const std::string& name : requirement.values)
       if (policy::excludes_namespaces_by_name(requirement) &&
           !policy::exempts_namespace(policy, name))
@@ -121,13 +124,13 @@ UnsentRules find_unsent_rules(client::ApiServer& api, const InstalledPolicy& ins
   return unsent;
 }
 
-std::vector<std::string> unsent_rules_in_namespace(const policy::Policy& policy,
-                                                   const UnsentRules& unsent,
-                                                   const kube::StringMap& labels) {
-  return describe_unsent_rules(policy, unsent.registered,
-                               [&](const kube::SelectorRequirement& requirement) {
-                                 return matches(kube::LabelSelector{{requirement}}, labels);
-                               });
+std::vector<std::string> describe_rules_bypassed_in_namespace(const policy::Policy& policy,
+                                                              const UnsentRules& unsent,
+                                                              const kube::StringMap& labels) {
+  return describe_rules_bypassing_webhook(
+      policy, unsent.registered, [&](const kube::SelectorRequirement& requirement) {
+        return matches(kube::LabelSelector{{requirement}}, labels);
+      });
 }
 
 std::string minimal_namespace_json(const std::string& name) {
@@ -135,7 +138,7 @@ std::string minimal_namespace_json(const std::string& name) {
 }
 
 bool depends_on_namespace_labels(const policy::RegisteredWebhooks& registered) {
-  return std::ranges::any_of(namespace_requirements(registered),
+  return std::ranges::any_of(collect_namespace_selector_requirements(registered),
                              [](const kube::SelectorRequirement& requirement) {
                                return requirement.key != policy::namespace_name_label;
                              });

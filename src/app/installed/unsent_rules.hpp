@@ -35,15 +35,14 @@ struct UnsentRules {
 
 // Compares the policy with the registered webhooks. An exclusion that the selectors of all webhooks
 // share is assumed to be intentional, and is not reported.
-[[nodiscard]] UnsentRules find_unsent_rules(client::ApiServer& api,
-                                            const InstalledPolicy& installed,
-                                            client::Deadline deadline);
+[[nodiscard]] UnsentRules find_rules_bypassing_webhook(client::ApiServer& api,
+                                                       const InstalledPolicy& installed,
+                                                       client::Deadline deadline);
 
 // Returns one line for each policy rule whose objects, in a namespace with `labels`, would not be
 // sent to the webhook.
-[[nodiscard]] std::vector<std::string> unsent_rules_in_namespace(const policy::Policy& policy,
-                                                                 const UnsentRules& unsent,
-                                                                 const kube::StringMap& labels);
+[[nodiscard]] std::vector<std::string> describe_rules_bypassed_in_namespace(
+    const policy::Policy& policy, const UnsentRules& unsent, const kube::StringMap& labels);
 
 // Returns whether any namespaceSelector tests a label other than kubernetes.io/metadata.name.
 [[nodiscard]] bool depends_on_namespace_labels(const policy::RegisteredWebhooks& registered);

@@ -57,8 +57,8 @@ std::optional<bool> version_supports_probes(const InstalledPolicy& installed) {
 
 // Returns the registered webhooks with their complete selectors. `unsent.registered` lacks the
 // requirements that all webhooks share, so this adds them back from `installed`.
-policy::RegisteredWebhooks restore_common_selectors(const InstalledPolicy& installed,
-                                                    const UnsentRules& unsent) {
+policy::RegisteredWebhooks webhooks_with_complete_selectors(const InstalledPolicy& installed,
+                                                            const UnsentRules& unsent) {
   const auto add = [](const kube::LabelSelector& common, kube::LabelSelector& selector) {
     std::ranges::copy(common.requirements, std::back_inserter(selector.requirements));
   };
@@ -73,8 +73,8 @@ policy::RegisteredWebhooks restore_common_selectors(const InstalledPolicy& insta
 
 // Returns the JSON of each namespace that is not being deleted, by name. The map is empty if the
 // namespaces cannot be listed.
-std::map<std::string, std::string> active_namespaces(client::ApiServer& api,
-                                                     client::Deadline deadline) {
+std::map<std::string, std::string> fetch_active_namespaces_as_json(client::ApiServer& api,
+                                                                   client::Deadline deadline) {
   std::map<std::string, std::string> by_name;
   kube::JsonReader reader;
   const auto visit = [&](std::string_view json) -> Result<void> {
@@ -90,9 +90,10 @@ std::map<std::string, std::string> active_namespaces(client::ApiServer& api,
 // Builds the dry-run request that tests the webhook, in the first namespace that the webhook's
 // selectors match. Returns nullopt if there is none. Listing Namespaces needs an extra permission,
 // so this first tries to decide from their names alone.
-std::optional<policy::Probe> find_probe(client::ApiServer& api, const policy::Policy& policy,
-                                        const policy::RegisteredWebhooks& registered,
-                                        ProbeNamespaces namespaces, client::Deadline deadline) {
+std::optional<policy::Probe> build_probe_in_matching_namespace(
+    client::ApiServer& api, const policy::Policy& policy,
+    const policy::RegisteredWebhooks& registered, ProbeNamespaces namespaces,
+    client::Deadline deadline) {
   kube::JsonReader reader;
   const auto try_namespace = [&](const std::string& json) {
     return build_probe(policy, registered,
@@ -104,7 +105,7 @@ std::optional<policy::Probe> find_probe(client::ApiServer& api, const policy::Po
     for (const std::string& name : names)
       if (auto probe = try_namespace(minimal_namespace_json(name))) return probe;
 
-  const auto json_by_namespace = active_namespaces(api, deadline);
+  const auto json_by_namespace = fetch_active_namespaces_as_json(api, deadline);
   if (namespaces.allows_others)
     for (const auto& [name, json] : json_by_namespace) names.push_back(name);
   for (const std::string& name : names)
@@ -162,8 +163,9 @@ ProbeResult interpret_error_response(const client::Response& response, const pol
 // Interprets a dry run that succeeded without the webhook's answer in some admission `phases`. The
 // webhook counts as unreachable only if two other causes are ruled out: a pod that is too old to
 // answer probes, and a phase for which no webhook is registered.
-ProbeResult interpret_missing_answers(const std::vector<std::string>& phases,
-                                      const InstalledPolicy& installed, const UnsentRules& unsent) {
+ProbeResult interpret_unanswered_probe_phases(const std::vector<std::string>& phases,
+                                              const InstalledPolicy& installed,
+                                              const UnsentRules& unsent) {
   const std::string silence = "a dry run passed without an answer to " + joined(phases, " or ");
   if (!version_supports_probes(installed).has_value())
     return not_tested(silence + ", but its image may be older than 0.4.0, which gives none",
@@ -205,7 +207,7 @@ ProbeResult interpret_probe_response(const client::Response& response, const pol
     result.has_other_policy |= actual->digest != expected.digest;
   }
   if (silent_phases.empty()) return result;
-  if (!is_refused) return interpret_missing_answers(silent_phases, installed, unsent);
+  if (!is_refused) return interpret_unanswered_probe_phases(silent_phases, installed, unsent);
   // The dry run may have been refused before it reached these phases, so the missing answers do not
   // prove that the webhook is unreachable.
   result.reason =
@@ -220,9 +222,9 @@ ProbeResult probe_webhook(client::ApiServer& api, const InstalledPolicy& install
                           client::Deadline deadline) {
   if (version_supports_probes(installed) == false)
     return not_tested("its Deployment is older than 0.4.0", "Upgrade its release.");
-  const auto probe =
-      find_probe(api, installed.ready.policy, restore_common_selectors(installed, unsent),
-                 std::move(namespaces), deadline);
+  const auto probe = build_probe_in_matching_namespace(
+      api, installed.ready.policy, webhooks_with_complete_selectors(installed, unsent),
+      std::move(namespaces), deadline);
   if (!probe)
     return not_tested(
         "no harmless object was found that the API server would send it from these namespaces",

@@ -17,14 +17,14 @@
 namespace tempo_admission::app {
 namespace {
 
-Lines active_selector_names(const check::InstalledWebhook& webhook) {
+Lines names_of_nonempty_selectors(const check::InstalledWebhook& webhook) {
   Lines names;
   if (!webhook.namespaces.requirements.empty()) names.emplace_back("namespaceSelector");
   if (!webhook.objects.requirements.empty()) names.emplace_back("objectSelector");
   return names;
 }
 
-Lines audited_rule_names(const policy::Policy& policy) {
+Lines names_of_rules_in_audit_mode(const policy::Policy& policy) {
   Lines names;
   for (const policy::Policy::RuleName& rule : policy.rules())
     if (rule.mode == policy::Mode::audit) names.push_back(rule.name);
@@ -46,7 +46,7 @@ std::string describe_rollout_failure(const RolloutFailure& failure) {
 
 // Returns whether no pod is ready or the rollout is unfinished. Either makes the scan's verdict
 // "No".
-bool lacks_current_pods(const Replicas& replicas) {
+bool is_unready_or_mid_rollout(const Replicas& replicas) {
   return replicas.ready == 0 || replicas.is_rollout_unfinished;
 }
 
@@ -61,7 +61,7 @@ Lines describe_pod_problems(const Replicas& replicas) {
   if (replicas.is_rollout_unfinished)
     add("The webhook's rollout is unfinished, so some pods may have an earlier mode or policy.",
         "If that lasts, see why the new pods are not ready.");
-  if (replicas.failure && lacks_current_pods(replicas))
+  if (replicas.failure && is_unready_or_mid_rollout(replicas))
     problems.push_back(describe_rollout_failure(*replicas.failure));
   return problems;
 }
@@ -78,12 +78,12 @@ WebhookState read_webhook_state(const InstalledPolicy& installed, client::ApiSer
   return {.deployment = installed.deployment,
           .mode = under_ceiling(effective_mode(installed.ready.policy),
                                 installed.webhook.mode.value_or(policy::Mode::enforce)),
-          .selectors = active_selector_names(installed.webhook),
+          .selectors = names_of_nonempty_selectors(installed.webhook),
           .called = installed.called,
-          .unsent = find_unsent_rules(api, installed, deadline),
+          .unsent = find_rules_bypassing_webhook(api, installed, deadline),
           .replicas = installed.replicas,
           .records_events = installed.records_events,
-          .audited_rules = audited_rule_names(installed.ready.policy)};
+          .audited_rules = names_of_rules_in_audit_mode(installed.ready.policy)};
 }
 
 std::string probe_line(const WebhookState& webhook) {
@@ -136,7 +136,7 @@ Lines status_lines(const WebhookState& webhook) {
                                  " replicas are ready, and its failure policy is " +
                                  std::string(webhook.failure_policy()) + '.'};
   // If pods are missing or outdated, problems_of() reports the failure instead.
-  if (replicas.failure && !lacks_current_pods(replicas))
+  if (replicas.failure && !is_unready_or_mid_rollout(replicas))
     lines.push_back(describe_rollout_failure(*replicas.failure));
   return lines;
 }

@@ -19,7 +19,7 @@ struct WebhookState {
   std::string deployment;
   policy::Mode mode = policy::Mode::enforce;  // the policy's strictest mode, capped by --mode
   Lines selectors;  // which of "namespaceSelector" and "objectSelector" are set
-  CalledWebhooks called;
+  ActiveWebhooks called;
   UnsentRules unsent;
   Replicas replicas;
   bool records_events = false;
@@ -30,7 +30,7 @@ struct WebhookState {
   // Returns true if the dry-run probe got no answer or, without a probe, if no pod is ready. A bad
   // caBundle is not proof of failure, because the API server may trust the CA in another way, or
   // may still have an open connection.
-  [[nodiscard]] bool is_known_not_to_answer() const {
+  [[nodiscard]] bool is_known_unresponsive() const {
     if (probe.status != ProbeResult::Status::not_tested)
       return probe.status == ProbeResult::Status::unanswered;
     return replicas.is_reported && replicas.ready == 0;

@@ -30,7 +30,7 @@ std::string wrap_and_indent(const std::string& description) {
 
 namespace {
 
-std::string subcommands_section(const CLI::App& parent) {
+std::string format_subcommands_section(const CLI::App& parent) {
   constexpr int name_columns = 27;
   std::ostringstream lines;
   for (const CLI::App* command : parent.get_subcommands({}))
@@ -45,8 +45,8 @@ class HelpFormatter : public CLI::Formatter {
   std::string make_help(const CLI::App* command, std::string name,
                         CLI::AppFormatMode mode) const override {
     return command->get_description() + '\n' + make_usage(command, name) +
-           make_positionals(command) + make_groups(command, mode) + subcommands_section(*command) +
-           '\n' + command->get_footer() + '\n';
+           make_positionals(command) + make_groups(command, mode) +
+           format_subcommands_section(*command) + '\n' + command->get_footer() + '\n';
   }
 
   std::string make_usage(const CLI::App* command, std::string name) const override {

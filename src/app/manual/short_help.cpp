@@ -13,14 +13,14 @@
 namespace tempo_admission::app {
 namespace {
 
-struct CommonUsage {
+struct ShortHelpContent {
   std::string_view command = {};
   std::vector<std::string_view> flags = {};  // if empty, all flags are shown
   std::vector<std::string_view> examples = {};
 };
 
-CommonUsage find_common_usage(std::string_view command) {
-  static const std::vector<CommonUsage> usages{
+ShortHelpContent short_help_content_for(std::string_view command) {
+  static const std::vector<ShortHelpContent> usages{
       {"", {}, {"check .", "scan --policy installed"}},
       {"serve",
        {"--tls-cert", "--tls-key", "--policy", "--mode", "--listen", "--read-configmaps",
@@ -60,8 +60,8 @@ CommonUsage find_common_usage(std::string_view command) {
       {"schema", {}, {"schema overrides --tempo-version 2.10", "schema tests"}},
       {"health", {}, {"health", "health --health-listen 127.0.0.1:9090"}},
   };
-  const auto found = std::ranges::find(usages, command, &CommonUsage::command);
-  return found == usages.end() ? CommonUsage() : *found;
+  const auto found = std::ranges::find(usages, command, &ShortHelpContent::command);
+  return found == usages.end() ? ShortHelpContent() : *found;
 }
 
 std::string format_subcommand_list(const CLI::App& command) {
@@ -75,7 +75,7 @@ std::string format_subcommand_list(const CLI::App& command) {
   return text;
 }
 
-std::string format_flag_list(const CLI::App& command, const CommonUsage& usage) {
+std::string format_flag_list(const CLI::App& command, const ShortHelpContent& usage) {
   std::string text;
   for (const CLI::Option* option : command.get_options()) {
     const bool is_common = option->get_positional() || usage.flags.empty() ||
@@ -98,7 +98,7 @@ std::string short_help(const CLI::App& program) {
     command = command->get_subcommands().front();
     words.push_back(command->get_name());
   }
-  const CommonUsage usage = find_common_usage(joined(words, " "));
+  const ShortHelpContent usage = short_help_content_for(joined(words, " "));
   words.insert(words.begin(), program.get_name());
   const std::string commands = format_subcommand_list(*command);
   std::string text = command->get_description() + "\nUsage: " + joined(words, " ") +

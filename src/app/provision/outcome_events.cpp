@@ -36,16 +36,17 @@ client::Request warning_event(std::string_view reason, std::string_view message,
                         .name_suffix = name_suffix});
 }
 
-struct ExpiryWording {
+struct TokenExpiryWording {
   const char* reason;
   const char* verb;
   const char* hint;
 };
 
-constexpr ExpiryWording before_expiry{.reason = "TokenExpiresSoon",
-                                      .verb = " expires at ",
-                                      .hint = "extend each before then, which keeps its password"};
-constexpr ExpiryWording after_expiry{
+constexpr TokenExpiryWording before_expiry{
+    .reason = "TokenExpiresSoon",
+    .verb = " expires at ",
+    .hint = "extend each before then, which keeps its password"};
+constexpr TokenExpiryWording after_expiry{
     .reason = "TokenExpired",
     .verb = " expired at ",
     .hint = "extend each and restart its clients, or set its status to inactive"};
@@ -53,8 +54,9 @@ constexpr ExpiryWording after_expiry{
 // The Event's name is a hash of the list of tokens. If a later run sends the same list, the API
 // server rejects the Event as a duplicate until the first one expires. So no state has to be kept
 // between runs.
-client::Request expiry_event(const std::vector<provision::ExpiringToken>& tokens,
-                             const ExpiryWording& wording, const provision::Settings& settings) {
+client::Request build_token_expiry_event(const std::vector<provision::ExpiringToken>& tokens,
+                                         const TokenExpiryWording& wording,
+                                         const provision::Settings& settings) {
   // The limit leaves space for the hint that follows the list.
   constexpr std::size_t max_list_bytes = event_message_limit_bytes - 128;
   constexpr std::size_t name_digits = 16;
@@ -63,7 +65,7 @@ client::Request expiry_event(const std::vector<provision::ExpiringToken>& tokens
   std::size_t omitted_count = 0;
   for (const auto& [name, tenants, expiration] : tokens) {
     list.append(tempo::describe_token(name)).append(wording.verb).append(expiration);
-    list.append(tempo::format_tenants_suffix(tenants)).append("; ");
+    list.append(tempo::format_tenant_list_in_parentheses(tenants)).append("; ");
     if (list.size() <= max_list_bytes)
       message = list;
     else
@@ -89,9 +91,9 @@ std::vector<client::Request> build_outcome_events(const provision::Outcome& outc
   if (!outcome.replaced_passwords.empty())
     events.push_back(replaced_passwords_event(outcome.replaced_passwords, settings));
   if (!outcome.expired.empty())
-    events.push_back(expiry_event(outcome.expired, after_expiry, settings));
+    events.push_back(build_token_expiry_event(outcome.expired, after_expiry, settings));
   if (!outcome.expiring.empty())
-    events.push_back(expiry_event(outcome.expiring, before_expiry, settings));
+    events.push_back(build_token_expiry_event(outcome.expiring, before_expiry, settings));
   const std::span problems(outcome.problems);
   for (const auto& problem : problems.last(std::min(problems.size(), max_problems)))
     events.push_back(warning_event("NotAsDeclared", problem_text(problem), settings));

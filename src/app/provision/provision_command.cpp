@@ -81,8 +81,8 @@ std::map<std::string, std::string> string_map_at(const yaml::Value& object, std:
 // Reads the file that --declaration specifies. It contains either Kubernetes manifests with the
 // tenants' ConfigMap, or a plain tenants.yaml. A plain file is wrapped in a ConfigMap with the
 // label and key that the chart would use.
-Result<provision::Proposal> read_proposal(const std::string& file,
-                                          const provision::Settings& settings) {
+Result<provision::Proposal> read_proposed_tenant_declaration(const std::string& file,
+                                                             const provision::Settings& settings) {
   const auto text = read_input(file);
   if (!text) return tl::unexpected(text.error());
   const std::string source_name = "--declaration " + file;
@@ -109,16 +109,16 @@ Result<provision::Proposal> read_proposal(const std::string& file,
                  "; render one release, with its name and --namespace");
 }
 
-void print_waiting_note(const provision::Problem& problem) {
+void print_retry_note(const provision::Problem& problem) {
   print_notes({"waiting: " + problem_text(problem)});
 }
 
-bool is_lenient_run(const ProvisionCommand& command) {
+bool has_lenient_and_apply_flags(const ProvisionCommand& command) {
   return command.is_lenient && command.applies;
 }
 
 int exit_code_of(const provision::Outcome& outcome, const ProvisionCommand& command) {
-  if (is_lenient_run(command) &&
+  if (has_lenient_and_apply_flags(command) &&
       std::ranges::all_of(outcome.problems, &provision::Problem::is_tolerable))
     return exit_ok;
   if (!outcome.could_read) return exit_cannot_run;
@@ -132,7 +132,8 @@ int run_with_policy(const ProvisionCommand& command, const policy::Policy& polic
   if (!admin_api) return report_failure(admin_api.error());
   client::ClusterAccess access = command.cluster;
   const auto kubectl = prepare_cluster_access(
-      access, command.applies ? CurrentContext::refused : CurrentContext::used, command.timeout);
+      access, command.applies ? CurrentContextFallback::refused : CurrentContextFallback::used,
+      command.timeout);
   auto cluster = kubectl ? client::ApiServer::open(access) : tl::unexpected(kubectl.error());
   if (!cluster) return report_failure(cluster.error());
 
@@ -146,12 +147,13 @@ int run_with_policy(const ProvisionCommand& command, const policy::Policy& polic
       .pause =
           [&](std::chrono::milliseconds length) { return sleep_with_jitter(deadline, length); },
       .audit = log_action,
-      .on_read_retry = command.applies ? log_waiting : print_waiting_note,
+      .on_read_retry = command.applies ? log_retry : print_retry_note,
       .announce_revocation = log_upcoming_revocation};
   const auto outcome = command.applies
                            ? provision::apply(command.settings, policy, dependencies)
                            : provision::plan(command.settings, policy, dependencies, proposal);
-  if (is_lenient_run(command)) write_outcome_events(outcome, command.settings, *cluster);
+  if (has_lenient_and_apply_flags(command))
+    write_outcome_events(outcome, command.settings, *cluster);
   if (command.applies)
     log_outcome(outcome);
   else if (command.format == ReportFormat::json)
@@ -171,8 +173,9 @@ int run(const ProvisionCommand& parsed_command) {
   if (command.settings.backend == provision::Backend::gateway)
     if (const auto supported = crypto::check_password_hash_support(); !supported)
       return report_failure(supported.error());
-  const auto proposal = command.declaration ? read_proposal(*command.declaration, command.settings)
-                                            : provision::Proposal();
+  const auto proposal =
+      command.declaration ? read_proposed_tenant_declaration(*command.declaration, command.settings)
+                          : provision::Proposal();
   if (!proposal) return report_failure(proposal.error());
   print_warnings(command.adjusted_flags);
   if (const auto token_saved = keep_piped_token(command.cluster.token_file); !token_saved)

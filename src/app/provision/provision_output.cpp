@@ -48,23 +48,23 @@ SummaryLine summarize_outcome(const provision::Outcome& outcome) {
   return {.level = LogLevel::info, .message = "everything is as declared"};
 }
 
-void write_members(JsonWriter& json, const Resource& subject) {
+void write_json_fields(JsonWriter& json, const Resource& subject) {
   json.text("kind", subject.kind).text("name", subject.name, explanation_limit_bytes);
 }
 
-void write_members(JsonWriter& json, const Action& action) {
+void write_json_fields(JsonWriter& json, const Action& action) {
   json.text("action", action.verb);
-  write_members(json, action.subject);
+  write_json_fields(json, action.subject);
   if (!action.detail.empty()) json.text("detail", action.detail, explanation_limit_bytes);
 }
 
-void write_members(JsonWriter& json, const Problem& problem) {
-  write_members(json, problem.subject);
+void write_json_fields(JsonWriter& json, const Problem& problem) {
+  write_json_fields(json, problem.subject);
   json.text("error", problem.message, explanation_limit_bytes);
   json.text("hint", problem.hint, explanation_limit_bytes);
 }
 
-void write_members(JsonWriter& json, const policy::Finding& finding) {
+void write_json_fields(JsonWriter& json, const policy::Finding& finding) {
   json.text("severity", finding.what.severity == Severity::error ? "error" : "warning");
   json.text("code", finding.what.code);
   json.text("detail", finding_text(finding), explanation_limit_bytes);
@@ -74,7 +74,7 @@ template <class Items>
 void write_plan_list(JsonWriter& json, const JsonName& name, const Items& items) {
   json.begin_list(name);
   for (const auto& item : items) {
-    write_members(json.begin_object(), item);
+    write_json_fields(json.begin_object(), item);
     json.end_object();
   }
   json.end_list();
@@ -92,8 +92,9 @@ void log_line(LogLevel level, std::string_view message, const std::string& hash,
 }
 
 template <class Item>
-void log_item(LogLevel level, std::string_view message, const std::string& hash, const Item& item) {
-  log_line(level, message, hash, [&](JsonWriter& json) { write_members(json, item); });
+void log_as_json_line(LogLevel level, std::string_view message, const std::string& hash,
+                      const Item& item) {
+  log_line(level, message, hash, [&](JsonWriter& json) { write_json_fields(json, item); });
 }
 
 void log_replaced_passwords(const provision::Outcome& outcome) {
@@ -143,18 +144,18 @@ void print_plan_json(const provision::Outcome& outcome) {
 
 void log_action(const Action& action, const std::string& hash, const Problem* problem) {
   log_line(problem ? LogLevel::warn : LogLevel::info, "action", hash, [&](JsonWriter& json) {
-    write_members(json, action);
+    write_json_fields(json, action);
     json.text("result", problem ? "failed" : "accepted");
     if (problem) json.text("error", problem->message, explanation_limit_bytes);
   });
 }
 
 void log_upcoming_revocation(const Action& action, const std::string& hash) {
-  log_item(LogLevel::info, "taking access away", hash, action);
+  log_as_json_line(LogLevel::info, "taking access away", hash, action);
 }
 
-void log_waiting(const Problem& problem) {
-  log_item(LogLevel::warn, "waiting", {}, problem);
+void log_retry(const Problem& problem) {
+  log_as_json_line(LogLevel::warn, "waiting", {}, problem);
 }
 
 void log_event_write_failure(const std::string& reason) {
@@ -164,13 +165,13 @@ void log_event_write_failure(const std::string& reason) {
 
 void log_outcome(const provision::Outcome& outcome) {
   for (const auto& finding : outcome.findings)
-    log_item(finding.what.severity == Severity::error ? LogLevel::error : LogLevel::warn, "finding",
-             outcome.hash, finding);
+    log_as_json_line(finding.what.severity == Severity::error ? LogLevel::error : LogLevel::warn,
+                     "finding", outcome.hash, finding);
   for (const Resource& subject : outcome.undeclared)
-    log_item(LogLevel::warn, "active, but not declared", outcome.hash, subject);
+    log_as_json_line(LogLevel::warn, "active, but not declared", outcome.hash, subject);
   if (!outcome.replaced_passwords.empty()) log_replaced_passwords(outcome);
   for (const Problem& problem : outcome.problems)
-    log_item(LogLevel::error, "problem", outcome.hash, problem);
+    log_as_json_line(LogLevel::error, "problem", outcome.hash, problem);
   const SummaryLine summary = summarize_outcome(outcome);
   log_line(summary.level, summary.message, outcome.hash, [&](JsonWriter& json) {
     json.number("problems", outcome.problems.size());

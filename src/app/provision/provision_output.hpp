@@ -22,7 +22,7 @@ void print_plan_json(const provision::Outcome& outcome);
 void log_action(const provision::Action& action, const std::string& hash,
                 const provision::Problem* problem);
 void log_upcoming_revocation(const provision::Action& action, const std::string& hash);
-void log_waiting(const provision::Problem& problem);
+void log_retry(const provision::Problem& problem);
 void log_event_write_failure(const std::string& reason);
 // Logs the findings and problems of the run, followed by a summary line.
 void log_outcome(const provision::Outcome& outcome);

@@ -18,7 +18,7 @@
 namespace tempo_admission::app {
 
 // The writes that the webhook refused or would have refused, according to its Events.
-struct RecentWrites {
+struct RecentRefusedWrites {
   // The key by which Events are counted. `tenant`, `code` and `user` are empty if the Event lacks
   // the annotations that refusal_event_fields.hpp defines.
   struct Group {
@@ -27,23 +27,24 @@ struct RecentWrites {
 
     friend auto operator<=>(const Group&, const Group&) = default;
   };
-  struct Tally {
+  struct EventCount {
     std::size_t events = 0;
     std::chrono::sys_seconds last;
   };
 
-  std::map<Group, Tally> groups;
+  std::map<Group, EventCount> groups;
   std::optional<std::chrono::sys_seconds> oldest;
   std::string why_unknown;  // empty if all Events were listed
 };
 
 struct ClusterReport {
-  check::StoredReport scan;
+  check::ScanResults scan;
   std::string cluster = {};  // kubectl's context, or the API server's address
   std::chrono::sys_seconds time = {};
-  std::optional<WebhookState> webhook = {};        // if nullopt, `scan.policy` has the reason
-  std::optional<RecentWrites> recent_writes = {};  // nullopt if the Events were not requested
-  std::vector<check::BoundedTable> limits = {};    // only for HTML
+  std::optional<WebhookState> webhook = {};  // if nullopt, `scan.policy` has the reason
+  std::optional<RecentRefusedWrites> recent_writes =
+      {};                                        // nullopt if the Events were not requested
+  std::vector<check::BoundedTable> limits = {};  // only for HTML
   std::vector<policy::PolicyException> exceptions = {};
   bool has_custom_exceptions = false;   // other than the namespaces that are always exempt
   std::vector<std::string> scope = {};  // the scanned namespaces; empty for the whole cluster

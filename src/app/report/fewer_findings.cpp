@@ -19,11 +19,11 @@ namespace {
 
 constexpr std::size_t max_merged_names = 20;
 
-const std::string& literal_key(const ReportedFinding& reported) {
+const std::string& path_as_spelled_in_file(const ReportedFinding& reported) {
   return reported.written_path.empty() ? reported.finding.what.path : reported.written_path;
 }
 
-bool is_refused_by_other_version(const ReportedFinding& reported) {
+bool is_warning_that_some_tempo_versions_reject(const ReportedFinding& reported) {
   const Diagnostic& diagnostic = reported.finding.what;
   return diagnostic.is_of_some_versions && diagnostic.severity == Severity::warning &&
          diagnostic.code.starts_with("config/") && catalog_row(diagnostic).stops_tempo();
@@ -35,14 +35,15 @@ void merge_tempo_2_field_warnings(CheckResult& result) {
   const auto tempo_3 = tempo::VersionSet::since(tempo::Version::v3_0);
   if (result.loaded_by.empty() || !(result.loaded_by & tempo_3).empty()) return;
   auto& findings = result.findings;
-  const auto first = std::ranges::find_if(findings, is_refused_by_other_version);
+  const auto first = std::ranges::find_if(findings, is_warning_that_some_tempo_versions_reject);
   if (first == findings.end()) return;
   const auto is_mergeable = [&](const ReportedFinding& reported) {
-    return is_refused_by_other_version(reported) && reported.installations == first->installations;
+    return is_warning_that_some_tempo_versions_reject(reported) &&
+           reported.installations == first->installations;
   };
   std::vector<std::string> fields;
   for (const ReportedFinding& reported : findings)
-    if (is_mergeable(reported)) add_once(fields, in_quotes(literal_key(reported)));
+    if (is_mergeable(reported)) add_once(fields, in_quotes(path_as_spelled_in_file(reported)));
   Diagnostic& merged = first->finding.what;
   if (fields.size() > 1)
     merged.message = "this file is for Tempo " + list_of(result.loaded_by) +
@@ -77,7 +78,7 @@ void merge_causes(CheckResult& result, Listed listing) {
 
 void MinorNote::add(const ReportedFinding& reported) {
   std::vector<std::string>& keys = keys_by_code_[reported.finding.what.code];
-  if (!literal_key(reported).empty()) add_once(keys, literal_key(reported));
+  if (!path_as_spelled_in_file(reported).empty()) add_once(keys, path_as_spelled_in_file(reported));
 }
 
 void MinorNote::take_from(CheckResult& result) {

@@ -11,7 +11,7 @@ namespace tempo_admission::app {
 
 // Returns whether the character at `at` would turn the line into a list item or a horizontal rule,
 // as in "1. x", "- x" and "---".
-[[nodiscard]] inline bool starts_list(std::string_view line, std::size_t at) {
+[[nodiscard]] inline bool is_list_marker_at(std::string_view line, std::size_t at) {
   if (line[at] == '-' || line[at] == '+') return at == line.find_first_not_of(' ');
   const bool ends_word = at + 1 == line.size() || line[at + 1] == ' ';
   return at > 0 && (line[at] == '.' || line[at] == ')') && ends_word &&
@@ -20,7 +20,7 @@ namespace tempo_admission::app {
 
 // Returns whether `text` starts with an emoji shortcode such as ":smile:". A line number, as in
 // "file:12:3", does not count.
-[[nodiscard]] inline bool starts_emoji(std::string_view text) {
+[[nodiscard]] inline bool starts_with_emoji_shortcode(std::string_view text) {
   if (!text.starts_with(':')) return false;
   const auto end = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_+-", 1);
   if (end == text.npos || text[end] != ':') return false;
@@ -37,12 +37,12 @@ namespace tempo_admission::app {
   for (std::size_t i = 0; i < line.size(); ++i) {
     const bool is_in_url = std::string_view(line).substr(i).starts_with("://") ||
                            (line[i] == '.' && escaped.ends_with("www"));
-    if (is_in_url || starts_list(line, i) || markup.find(line[i]) != std::string_view::npos)
+    if (is_in_url || is_list_marker_at(line, i) || markup.find(line[i]) != std::string_view::npos)
       escaped += '\\';
     escaped += line[i];
     // Emoji are substituted after the Markdown is parsed, so a backslash does not help. An empty
     // element splits the shortcode instead.
-    if (starts_emoji(std::string_view(line).substr(i))) escaped += "<span></span>";
+    if (starts_with_emoji_shortcode(std::string_view(line).substr(i))) escaped += "<span></span>";
   }
   return escaped;
 }

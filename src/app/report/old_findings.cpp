@@ -31,7 +31,7 @@ void remove_all(std::string_view part, std::string& text) {
 
 // Returns a key that identifies a notice about an input that could not be checked. Such a notice
 // has no code, so its reason is used, without digits: those may be a line number or a version.
-std::string gap_identity(const NotJudgedObject& gap, std::string_view file_prefix) {
+std::string unchecked_input_match_key(const NotJudgedObject& gap, std::string_view file_prefix) {
   std::string reason = gap.reason;
   remove_all(file_prefix, reason);
   std::erase_if(reason, is_digit);
@@ -50,8 +50,8 @@ std::vector<std::string> affected_installations(const CheckResult& result,
 
 // Builds the key that matches a finding from before the change with one from after it. The file's
 // path is part of the key only if the file exists on both sides, because it may have been renamed.
-std::string OldFindings::identity_key(const std::string& file, Side side,
-                                      std::initializer_list<std::string_view> parts) const {
+std::string OldFindings::finding_match_key(const std::string& file, Side side,
+                                           std::initializer_list<std::string_view> parts) const {
   std::string key = joined(parts);
   remove_all(tree_.prefix(), key);
   const std::string path = tree_.name_of(file, side);
@@ -59,24 +59,25 @@ std::string OldFindings::identity_key(const std::string& file, Side side,
   return key + '\0' + (is_in_both ? path : "");
 }
 
-std::string OldFindings::identity_key(const CheckResult& result, const ReportedFinding& reported,
-                                      Side side) const {
+std::string OldFindings::finding_match_key(const CheckResult& result,
+                                           const ReportedFinding& reported, Side side) const {
   const Diagnostic& diagnostic = reported.finding.what;
-  return identity_key(file_of(result, reported), side,
-                      {result.kind, result.namespace_name, result.name, reported.finding.key,
-                       policy::identity_across_states(diagnostic),
-                       diagnostic.severity == Severity::error ? "!" : "",
-                       is_probe_that_must_fail(diagnostic.detail) ? "probe" : ""});
+  return finding_match_key(file_of(result, reported), side,
+                           {result.kind, result.namespace_name, result.name, reported.finding.key,
+                            policy::identity_across_states(diagnostic),
+                            diagnostic.severity == Severity::error ? "!" : "",
+                            is_probe_that_must_fail(diagnostic.detail) ? "probe" : ""});
 }
 
 void OldFindings::add(const CheckReport& base_report) {
   for (const CheckResult& result : base_report.results)
     for (const ReportedFinding& reported : result.findings)
       for (std::string& location : affected_installations(result, reported))
-        base_findings_[identity_key(result, reported, Side::base)].insert(std::move(location));
+        base_findings_[finding_match_key(result, reported, Side::base)].insert(std::move(location));
   for (const NotJudgedObject& gap : base_report.not_judged)
-    base_findings_[identity_key(gap.file, Side::base, {gap_identity(gap, tree_.prefix())})].insert(
-        "");
+    base_findings_[finding_match_key(gap.file, Side::base,
+                                     {unchecked_input_match_key(gap, tree_.prefix())})]
+        .insert("");
 }
 
 void OldFindings::follow(const std::vector<check::InstallationPair>& pairs,
@@ -97,7 +98,8 @@ void OldFindings::follow(const std::vector<check::InstallationPair>& pairs,
 // Removes one matching finding of the base, and returns whether there was one. It normally must
 // come from the same installation. If a base finding's installation was removed, or it had none,
 // the finding matches in any installation.
-bool OldFindings::consume_base_finding(const std::string& key, const std::string& installation) {
+bool OldFindings::remove_matching_base_finding(const std::string& key,
+                                               const std::string& installation) {
   const auto base_entry = base_findings_.find(key);
   if (base_entry == base_findings_.end()) return false;
   std::multiset<std::string>& locations = base_entry->second;
@@ -116,8 +118,9 @@ bool OldFindings::consume_base_finding(const std::string& key, const std::string
 
 // Returns whether `errors` lists this error for `installation`. If that is not one of the current
 // installations, an entry for any installation matches.
-bool OldFindings::contains_error(const check::PlacesByError& errors, const Diagnostic& diagnostic,
-                                 const std::string& installation) const {
+bool OldFindings::is_error_listed_for_installation(const check::PlacesByError& errors,
+                                                   const Diagnostic& diagnostic,
+                                                   const std::string& installation) const {
   const auto match = errors.find({diagnostic.code, diagnostic.tenant_name});
   if (match == errors.end() || diagnostic.severity != Severity::error) return false;
   return match->second.contains(installation) || !base_location_of_.contains(installation);
@@ -126,19 +129,19 @@ bool OldFindings::contains_error(const check::PlacesByError& errors, const Diagn
 // Returns whether the finding can be dropped as old. Otherwise narrows `reported.installations` to
 // those in which it is new or still blocks the change, and adjusts its hint and severity.
 bool OldFindings::is_old(const CheckResult& result, ReportedFinding& reported) {
-  const std::string key = identity_key(result, reported, Side::today);
+  const std::string key = finding_match_key(result, reported, Side::today);
   std::vector<std::string> locations = affected_installations(result, reported);
   Diagnostic& diagnostic = reported.finding.what;
   bool is_old_and_blocks = false;
   std::erase_if(locations, [&](const std::string& location) {
-    if (!consume_base_finding(key, location)) return false;
-    const bool blocks = contains_error(refusals_, diagnostic, location);
+    if (!remove_matching_base_finding(key, location)) return false;
+    const bool blocks = is_error_listed_for_installation(refusals_, diagnostic, location);
     is_old_and_blocks |= blocks;
     return !blocks;
   });
   if (is_old_and_blocks) start_hint_with(diagnostic, old_but_blocking_hint);
   const auto is_improved = [&](const std::string& location) {
-    return contains_error(improvements_, diagnostic, location);
+    return is_error_listed_for_installation(improvements_, diagnostic, location);
   };
   if (!locations.empty() && std::ranges::all_of(locations, is_improved)) {
     diagnostic.severity = Severity::warning;
@@ -150,8 +153,8 @@ bool OldFindings::is_old(const CheckResult& result, ReportedFinding& reported) {
 
 // Raises a warning about a kubelet probe that can never succeed to an error. Call this only for new
 // findings: if the probe already failed before the change, the pods cannot have been ready anyway.
-void OldFindings::escalate_if_failing_probe(const CheckResult& result,
-                                            ReportedFinding& reported) const {
+void OldFindings::raise_failing_kubelet_probe_to_error(const CheckResult& result,
+                                                       ReportedFinding& reported) const {
   if (!is_probe_that_must_fail(reported.finding.what.detail)) return;
   for (const std::string& location : affected_installations(result, reported))
     if (const auto guarded = probes_.find(location); guarded != probes_.end()) {
@@ -165,7 +168,8 @@ void OldFindings::leave_out(CheckReport& report) {
     std::vector<ReportedFinding> findings = std::exchange(result.findings, {});
     for (ReportedFinding& reported : findings)
       if (!is_old(result, reported)) result.findings.push_back(std::move(reported));
-    for (ReportedFinding& reported : result.findings) escalate_if_failing_probe(result, reported);
+    for (ReportedFinding& reported : result.findings)
+      raise_failing_kubelet_probe_to_error(result, reported);
     count_ += findings.size() - result.findings.size();
     if (findings.empty() || !result.findings.empty()) report.results.push_back(std::move(result));
   }
@@ -174,8 +178,9 @@ void OldFindings::leave_out(CheckReport& report) {
   report.unselected.clear();  // these notices are not about the change
   if (gaps_ == Gaps::kept) return;
   count_ += std::erase_if(report.not_judged, [this](const NotJudgedObject& gap) {
-    return consume_base_finding(
-        identity_key(gap.file, Side::today, {gap_identity(gap, tree_.prefix())}), "");
+    return remove_matching_base_finding(
+        finding_match_key(gap.file, Side::today, {unchecked_input_match_key(gap, tree_.prefix())}),
+        "");
   });
 }
 

@@ -42,18 +42,20 @@ class OldFindings {
   [[nodiscard]] std::size_t count() const { return count_; }  // the number of removed findings
 
  private:
-  [[nodiscard]] bool contains_error(const check::PlacesByError& errors,
-                                    const Diagnostic& diagnostic,
-                                    const std::string& installation) const;
+  [[nodiscard]] bool is_error_listed_for_installation(const check::PlacesByError& errors,
+                                                      const Diagnostic& diagnostic,
+                                                      const std::string& installation) const;
   using Side = BaseTree::Side;
 
-  [[nodiscard]] std::string identity_key(const std::string& file, Side side,
-                                         std::initializer_list<std::string_view> parts) const;
-  [[nodiscard]] std::string identity_key(const CheckResult& result, const ReportedFinding& reported,
-                                         Side side) const;
-  [[nodiscard]] bool consume_base_finding(const std::string& key, const std::string& installation);
+  [[nodiscard]] std::string finding_match_key(const std::string& file, Side side,
+                                              std::initializer_list<std::string_view> parts) const;
+  [[nodiscard]] std::string finding_match_key(const CheckResult& result,
+                                              const ReportedFinding& reported, Side side) const;
+  [[nodiscard]] bool remove_matching_base_finding(const std::string& key,
+                                                  const std::string& installation);
   [[nodiscard]] bool is_old(const CheckResult& result, ReportedFinding& reported);
-  void escalate_if_failing_probe(const CheckResult& result, ReportedFinding& reported) const;
+  void raise_failing_kubelet_probe_to_error(const CheckResult& result,
+                                            ReportedFinding& reported) const;
 
   const BaseTree& tree_;
   Gaps gaps_;

@@ -47,14 +47,14 @@ bool has_only_pending_annotations(const check::CheckResult& result) {
 
 // In a scan, `finding.step` holds the command that gets the Service patched. The scan clears `step`
 // if a patch would have no effect or would do harm, for example on a load balancer.
-bool is_fixed_by_patch(const check::ReportedFinding& reported) {
+bool is_fixed_by_webhook_patch(const check::ReportedFinding& reported) {
   const policy::Finding& finding = reported.finding;
   return !annotation_text(finding).empty() &&
          (finding.step || finding.what.code == code::service_would_patch.code);
 }
 
 bool is_pending_annotation(const check::ReportedFinding& reported) {
-  return reported.finding.what.severity != Severity::error && is_fixed_by_patch(reported);
+  return reported.finding.what.severity != Severity::error && is_fixed_by_webhook_patch(reported);
 }
 
 std::string annotation_text(const policy::Finding& finding) {
@@ -66,7 +66,7 @@ void PendingAnnotations::add(const check::CheckResult& service) {
   for (const auto& [key, value] : check::annotations_in(service.patch))
     if (key != policy::added_annotation) annotations.push_back(key + '=' + value);
   for (const check::ReportedFinding& reported : service.findings) {
-    if (!is_fixed_by_patch(reported)) continue;
+    if (!is_fixed_by_webhook_patch(reported)) continue;
     annotations.push_back(annotation_text(reported.finding));
     codes_.insert(reported.finding.what.code);
   }

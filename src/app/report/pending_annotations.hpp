@@ -16,9 +16,9 @@ namespace tempo_admission::app {
 
 // Returns whether the finding is about an annotation that the enforcing webhook adds or updates at
 // the Service's next write.
-[[nodiscard]] bool is_fixed_by_patch(const check::ReportedFinding& reported);
-// Like is_fixed_by_patch(), but only for warnings. A missing required annotation is an error, and
-// is listed with the other errors.
+[[nodiscard]] bool is_fixed_by_webhook_patch(const check::ReportedFinding& reported);
+// Like is_fixed_by_webhook_patch(), but only for warnings. A missing required annotation is an
+// error, and is listed with the other errors.
 [[nodiscard]] bool is_pending_annotation(const check::ReportedFinding& reported);
 
 // Returns the finding's annotation as "key=value", followed by " (new value)" if it replaces an

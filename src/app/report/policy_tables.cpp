@@ -22,12 +22,12 @@ constexpr std::size_t max_unmatched_rules_in_verdict = 5;
 
 // Returns words such as " in the scanned namespaces" for a partial or failed scan, whose match
 // counts may be too low. Returns "" for a complete scan of the cluster.
-std::string scan_scope_suffix(const ClusterReport& report) {
+std::string partial_scan_qualifier(const ClusterReport& report) {
   if (!report.scan.failures.empty()) return " in what could be scanned";
   return report.is_partial() ? " in the scanned namespaces" : "";
 }
 
-std::string format_reach_counts(const policy::Reach& reach) {
+std::string format_matched_object_counts(const policy::Reach& reach) {
   Lines parts;
   if (reach.services > 0) parts.push_back(counted(reach.services, "Service"));
   if (reach.config_maps > 0)
@@ -81,11 +81,11 @@ Table exceptions_table(const ClusterReport& report) {
 
 // The verdict already explains the first few rules that match nothing, so the table explains only
 // the rest.
-Table reach_table(const ClusterReport& report) {
-  Table rows{{"your rule or limit", "reaches" + scan_scope_suffix(report)}};
+Table rule_matches_table(const ClusterReport& report) {
+  Table rows{{"your rule or limit", "reaches" + partial_scan_qualifier(report)}};
   std::size_t unmatched_count = 0;
   for (const policy::Reach& reach : report.scan.reach) {
-    std::string cell = format_reach_counts(reach);
+    std::string cell = format_matched_object_counts(reach);
     if (cell.empty()) cell = "nothing";
     if (!reach.no_match_reason.empty() && ++unmatched_count > max_unmatched_rules_in_verdict)
       cell += ": " + reach.no_match_reason;
@@ -104,7 +104,7 @@ Lines describe_unmatched_rules(const ClusterReport& report) {
     lines.push_back(
         (reach.limit.empty() ? "The rule " + reach.rule : "The limit " + in_quotes(reach.limit)) +
         (reach.is_empty() ? " reaches nothing" : " reaches only the defaults") +
-        scan_scope_suffix(report) + ": " + reach.no_match_reason +
+        partial_scan_qualifier(report) + ": " + reach.no_match_reason +
         (reach.no_match_reason.ends_with('?') ? "" : "."));
   }
   if (unmatched_count > lines.size())

@@ -18,7 +18,7 @@ void record_policy_exceptions(const ReadyPolicy& ready, const ScanCommand& comma
 
 // Returns a row for each rule and tenant limit that the user has written in the policy, with the
 // number of objects that it matches.
-[[nodiscard]] Table reach_table(const ClusterReport& report);
+[[nodiscard]] Table rule_matches_table(const ClusterReport& report);
 
 // Returns sentences for the scan's verdict about the policy's rules and limits that match nothing.
 [[nodiscard]] Lines describe_unmatched_rules(const ClusterReport& report);

@@ -31,17 +31,18 @@
 namespace tempo_admission::app {
 namespace {
 
-std::string format_first_and_count(const std::set<std::string>& objects) {
+std::string format_first_name_and_more_count(const std::set<std::string>& objects) {
   if (objects.empty()) return "none";
   return *objects.begin() +
          (objects.size() == 1 ? "" : " and " + std::to_string(objects.size() - 1) + " more");
 }
 
-std::string format_refused_edits(const check::RefusedEdits& edits, TenantDisplay tenant_display) {
+std::string format_refused_edits(const check::BlockedObjectsAndTenants& edits,
+                                 TenantListStyle tenant_display) {
   Lines parts;
-  if (!edits.objects.empty()) parts.push_back(format_first_and_count(edits.objects));
+  if (!edits.objects.empty()) parts.push_back(format_first_name_and_more_count(edits.objects));
   if (!edits.tenants.empty())
-    parts.push_back(tenant_display == TenantDisplay::counted
+    parts.push_back(tenant_display == TenantListStyle::counted
                         ? counted(edits.tenants.size(), "tenant")
                         : named_tenants({edits.tenants.begin(), edits.tenants.end()}));
   return joined(parts, "; ");
@@ -49,8 +50,9 @@ std::string format_refused_edits(const check::RefusedEdits& edits, TenantDisplay
 
 // Lists the objects and tenants whose edits would be refused, and then those that only violate a
 // rule in `audit` mode. One that is in both groups is listed only in the first.
-std::string refused_cell(const check::NamespaceReadiness& row, TenantDisplay tenant_display) {
-  check::RefusedEdits audited = row.audited;
+std::string format_refused_edits_cell(const check::EnforcementReadiness& row,
+                                      TenantListStyle tenant_display) {
+  check::BlockedObjectsAndTenants audited = row.audited;
   for (const std::string& object : row.blocked.objects) audited.objects.erase(object);
   for (const std::string& tenant : row.blocked.tenants) audited.tenants.erase(tenant);
   Lines parts;
@@ -60,14 +62,14 @@ std::string refused_cell(const check::NamespaceReadiness& row, TenantDisplay ten
   return parts.empty() ? "none" : joined(parts, "; ");
 }
 
-std::string readiness_cell(const check::NamespaceReadiness& row) {
+std::string readiness_cell(const check::EnforcementReadiness& row) {
   if (row.is_exempt) return "exempt";
   const std::string reason = why_not_ready(row);
   return reason.empty() ? "ready" : "not ready: " + reason;
 }
 
 // A multi-line hint contains text to paste, so it is shown only with the finding, not in this cell.
-std::string reason_cell(const check::BlockedEdit& edit) {
+std::string format_block_reason_cell(const check::BlockedEdit& edit) {
   const Diagnostic& reason = edit.reason;
   const std::string message =
       edit.tenant.empty() ? policy::message_with_tenant(reason) : reason.message;
@@ -76,9 +78,9 @@ std::string reason_cell(const check::BlockedEdit& edit) {
   return has_short_hint ? message + " (" + hint + ')' : message;
 }
 
-struct WriteRow {
-  RecentWrites::Group group;
-  RecentWrites::Tally tally;
+struct RefusedWriteRow {
+  RecentRefusedWrites::Group group;
+  RecentRefusedWrites::EventCount tally;
   std::size_t waiting_workloads = 0;
 };
 
@@ -86,14 +88,14 @@ struct WriteRow {
 // need it are refused too. Such a workload is counted in the row of that ConfigMap, which is taken
 // to be the same user's ConfigMap with the closest timestamp. If the ConfigMap's Event has expired,
 // the workloads share one row.
-std::vector<WriteRow> group_writes_by_cause(const RecentWrites& writes) {
-  const auto is_waiting_for_config = [](const RecentWrites::Group& group) {
+std::vector<RefusedWriteRow> group_refused_writes_by_cause(const RecentRefusedWrites& writes) {
+  const auto is_waiting_for_config = [](const RecentRefusedWrites::Group& group) {
     return group.code == code::manifest_config_not_stored.code;
   };
-  const auto writer_key = [](const RecentWrites::Group& group) {
+  const auto writer_key = [](const RecentRefusedWrites::Group& group) {
     return std::array<std::string_view, 3>{group.namespace_name, group.user, group.reason};
   };
-  std::vector<WriteRow> rows;
+  std::vector<RefusedWriteRow> rows;
   std::map<std::array<std::string_view, 3>, std::vector<std::size_t>> causes_by_writer;
   for (const auto& [group, tally] : writes.groups) {
     if (is_waiting_for_config(group)) continue;
@@ -118,7 +120,7 @@ std::vector<WriteRow> group_writes_by_cause(const RecentWrites& writes) {
 
 }  // namespace
 
-bool shows_readiness(ReportFormat format) {
+bool includes_namespace_readiness(ReportFormat format) {
   return format == ReportFormat::text || format == ReportFormat::markdown ||
          format == ReportFormat::json || format == ReportFormat::html;
 }
@@ -136,7 +138,7 @@ std::string describe_used_policy(const check::UsedPolicy& used_policy) {
          ". Upgrade the release without a value 'webhooks', or print the webhooks again.";
 }
 
-std::string describe_unlisted_kinds(const check::StoredReport& scan) {
+std::string describe_kinds_forbidden_to_list(const check::ScanResults& scan) {
   if (scan.unlisted_kinds.empty()) return {};
   std::vector<std::string> resources;
   std::set<std::string> chart_values;
@@ -162,7 +164,7 @@ std::string describe_scan_scope(const ClusterReport& report, const ScanCommand& 
 }
 
 Lines status_lines(const ClusterReport& report, const ScanCommand& command) {
-  const check::StoredReport& scan = report.scan;
+  const check::ScanResults& scan = report.scan;
   Lines lines = report.webhook ? status_lines(*report.webhook) : Lines();
   lines.push_back(describe_used_policy(scan.policy));
   if (scan.namespaces.empty()) return lines;
@@ -177,16 +179,16 @@ Lines status_lines(const ClusterReport& report, const ScanCommand& command) {
   return lines;
 }
 
-Table readiness_table(const ClusterReport& report, TenantDisplay tenant_display) {
-  const bool enforces = enforces_everything(report);
+Table readiness_table(const ClusterReport& report, TenantListStyle tenant_display) {
+  const bool enforces = webhook_enforces_all_rules(report);
   Table rows{{"namespace", "mode", "errors", enforces ? "blocked edits" : "would refuse",
               "lack annotations", "not guarded", enforces ? "state" : "to enforce"}};
   for (const auto& [name, row] : report.scan.namespaces)
     rows.push_back({name, std::string(to_string(row.mode)),
                     at_least_if(row.is_cut) + std::to_string(row.errors),
-                    refused_cell(row, tenant_display),
+                    format_refused_edits_cell(row, tenant_display),
                     row.patched.empty() ? "none" : counted(row.patched.size(), "Service"),
-                    format_first_and_count(row.unguarded), readiness_cell(row)});
+                    format_first_name_and_more_count(row.unguarded), readiness_cell(row)});
   return rows;
 }
 
@@ -195,7 +197,7 @@ Table blocked_edits_table(const check::CheckReport& report) {
   for (const CheckResult& result : report.results) {
     const auto add = [&](const check::BlockedEdit& edit, const char* mark) {
       rows.push_back({(edit.tenant.empty() ? "every edit" : "tenant " + edit.tenant) + mark,
-                      title_of(result), reason_cell(edit), edit.reason.code});
+                      title_of(result), format_block_reason_cell(edit), edit.reason.code});
     };
     for (const check::BlockedEdit& edit : result.blocked_edits) add(edit, "");
     for (const check::BlockedEdit& edit : result.audited_edits) add(edit, " (audited)");
@@ -203,13 +205,13 @@ Table blocked_edits_table(const check::CheckReport& report) {
   return rows;
 }
 
-std::string explain_blocked_edits(const check::StoredReport& scan) {
-  const auto has_any = [&](check::RefusedEdits check::NamespaceReadiness::* edits) {
+std::string explain_blocked_edits(const check::ScanResults& scan) {
+  const auto has_any = [&](check::BlockedObjectsAndTenants check::EnforcementReadiness::* edits) {
     return std::ranges::any_of(scan.namespaces,
                                [&](const auto& entry) { return !(entry.second.*edits).empty(); });
   };
-  const bool has_audited = has_any(&check::NamespaceReadiness::audited);
-  if (!has_audited && !has_any(&check::NamespaceReadiness::blocked)) return {};
+  const bool has_audited = has_any(&check::EnforcementReadiness::audited);
+  if (!has_audited && !has_any(&check::EnforcementReadiness::blocked)) return {};
   std::string line =
       "An enforcing webhook refuses an edit of such a tenant, unless the edit fixes the violation, "
       "lowers quotas, moves values toward their limits, or lifts a throttle. The tenant can still "
@@ -219,11 +221,11 @@ std::string explain_blocked_edits(const check::StoredReport& scan) {
   return line;
 }
 
-Table recent_writes_table(const RecentWrites& writes) {
+Table refused_writes_table(const RecentRefusedWrites& writes) {
   const auto or_dash = [](const std::string& text) { return text.empty() ? "-" : text; };
-  std::vector<WriteRow> groups = group_writes_by_cause(writes);
+  std::vector<RefusedWriteRow> groups = group_refused_writes_by_cause(writes);
   std::ranges::stable_sort(groups, std::greater(),
-                           [](const WriteRow& row) { return row.tally.last; });
+                           [](const RefusedWriteRow& row) { return row.tally.last; });
   Table rows{{"object", "tenant", "code", "user", "outcome", "events", "last seen"}};
   for (const auto& [group, tally, waiting] : groups)
     rows.push_back({group.kind + ' ' + group.namespace_name + '/' + group.name +
@@ -234,7 +236,7 @@ Table recent_writes_table(const RecentWrites& writes) {
   return rows;
 }
 
-std::string recent_writes_caption(const RecentWrites& writes) {
+std::string refused_writes_caption(const RecentRefusedWrites& writes) {
   if (!writes.why_unknown.empty())
     return "Recent writes are not known: " + writes.why_unknown + '.';
   if (!writes.oldest)

@@ -21,7 +21,7 @@
 namespace tempo_admission::app {
 namespace {
 
-nlohmann::ordered_json readiness_json(const check::StoredReport& scan) {
+nlohmann::ordered_json readiness_json(const check::ScanResults& scan) {
   auto rows = nlohmann::ordered_json::array();
   for (const auto& [name, row] : scan.namespaces)
     rows.push_back({{"namespace", name},
@@ -47,7 +47,7 @@ nlohmann::ordered_json policy_json(const check::UsedPolicy& used_policy) {
           {"notSent", used_policy.unsent}};
 }
 
-nlohmann::ordered_json reach_json(const ClusterReport& report) {
+nlohmann::ordered_json rule_matches_json(const ClusterReport& report) {
   auto rows = nlohmann::ordered_json::array();
   for (const policy::Reach& reach : report.scan.reach)
     rows.push_back({{"rule", reach.rule},
@@ -69,7 +69,7 @@ nlohmann::ordered_json exceptions_json(const ClusterReport& report) {
   return rows;
 }
 
-nlohmann::ordered_json edits_json(
+nlohmann::ordered_json blocked_edits_json(
     const check::CheckReport& report,
     std::vector<check::BlockedEdit> check::CheckResult::* edits_member) {
   auto edits = nlohmann::ordered_json::array();
@@ -113,7 +113,7 @@ nlohmann::ordered_json webhook_state_json(const WebhookState& webhook) {
           {"caBundleProblem", or_null(webhook.unsent.ca_bundle_problem)}};
 }
 
-nlohmann::ordered_json recent_writes_json(const RecentWrites& writes) {
+nlohmann::ordered_json refused_writes_json(const RecentRefusedWrites& writes) {
   auto groups = nlohmann::ordered_json::array();
   for (const auto& [group, tally] : writes.groups)
     groups.push_back({{"namespace", group.namespace_name},
@@ -132,18 +132,19 @@ nlohmann::ordered_json recent_writes_json(const RecentWrites& writes) {
 
 }  // namespace
 
-std::string scan_members_as_json(const ClusterReport& report) {
+std::string format_scan_only_json_fields(const ClusterReport& report) {
   const nlohmann::ordered_json members{
       {"verdict", verdict_json(verdict_of(report))},
       {"namespaces", readiness_json(report.scan)},
       {"notListed", report.scan.unlisted_kinds},
       {"policy", policy_json(report.scan.policy)},
-      {"reach", reach_json(report)},
+      {"reach", rule_matches_json(report)},
       {"exceptions", exceptions_json(report)},
-      {"blockedEdits", edits_json(report.scan.report, &check::CheckResult::blocked_edits)},
-      {"auditedEdits", edits_json(report.scan.report, &check::CheckResult::audited_edits)},
+      {"blockedEdits", blocked_edits_json(report.scan.report, &check::CheckResult::blocked_edits)},
+      {"auditedEdits", blocked_edits_json(report.scan.report, &check::CheckResult::audited_edits)},
       {"webhook", report.webhook ? webhook_state_json(*report.webhook) : nullptr},
-      {"recentWrites", report.recent_writes ? recent_writes_json(*report.recent_writes) : nullptr}};
+      {"recentWrites",
+       report.recent_writes ? refused_writes_json(*report.recent_writes) : nullptr}};
   std::string text;
   for (const auto& [name, value] : members.items())
     text += ",\n  \"" + name + "\": " + json_part(value, 1);

@@ -9,6 +9,6 @@
 namespace tempo_admission::app {
 
 // Returns a JSON fragment that starts with a comma. Insert it before the report's closing brace.
-[[nodiscard]] std::string scan_members_as_json(const ClusterReport& report);
+[[nodiscard]] std::string format_scan_only_json_fields(const ClusterReport& report);
 
 }  // namespace tempo_admission::app

@@ -43,18 +43,19 @@ namespace {
 
 // If several Services of a Helm release have the same leftover annotations, keeps one finding
 // visible, and gives it a hint with one kubectl command that removes them from all these Services.
-void group_leftover_annotations(check::StoredReport& scan, const ScanCommand& command) {
-  struct Services {
+void merge_annotation_removal_hints(check::ScanResults& scan, const ScanCommand& command) {
+  struct ServiceGroup {
     Diagnostic* first_diagnostic = nullptr;
     std::vector<std::string> names;
   };
   using Keys = std::vector<std::string>;
-  std::map<std::tuple<std::string, std::string, Keys>, Services> groups;
+  std::map<std::tuple<std::string, std::string, Keys>, ServiceGroup> groups;
   for (CheckResult& result : scan.report.results)
     for (ReportedFinding& reported : result.findings) {
       if (reported.finding.keys_to_remove.empty()) continue;
-      Services& services = groups[{result.namespace_name, scan.references.at(result.file).release,
-                                   reported.finding.keys_to_remove}];
+      ServiceGroup& services =
+          groups[{result.namespace_name, scan.references.at(result.file).release,
+                  reported.finding.keys_to_remove}];
       services.names.push_back(result.name);
       reported.is_covered_by_another = services.first_diagnostic != nullptr;
       if (services.first_diagnostic == nullptr) services.first_diagnostic = &reported.finding.what;
@@ -72,10 +73,10 @@ void group_leftover_annotations(check::StoredReport& scan, const ScanCommand& co
 
 // Makes the hint of each error about a required annotation point to the report's list of Services,
 // which has one command that annotates them all.
-void refer_to_common_command(CheckReport& report) {
+void point_annotation_hints_to_service_list(CheckReport& report) {
   for (CheckResult& result : report.results)
     for (ReportedFinding& reported : result.findings)
-      if (reported.finding.what.severity == Severity::error && is_fixed_by_patch(reported))
+      if (reported.finding.what.severity == Severity::error && is_fixed_by_webhook_patch(reported))
         reported.finding.what.hint = "see the list of Services that lack annotations";
 }
 
@@ -118,11 +119,11 @@ std::string summary_as_text(const ClusterReport& report, const ScanCommand& comm
     text += installation_line(tempo);
   text += '\n';
   if (report.has_custom_exceptions) text += table_as_text(exceptions_table(report)) + '\n';
-  if (const Table rows = reach_table(report); has_rows(rows))
+  if (const Table rows = rule_matches_table(report); has_rows(rows))
     text += table_as_text(rows, max_column_width) + '\n';
   if (report.recent_writes) {
-    text += one_terminal_line(recent_writes_caption(*report.recent_writes)) + '\n';
-    if (const Table rows = recent_writes_table(*report.recent_writes); has_rows(rows))
+    text += one_terminal_line(refused_writes_caption(*report.recent_writes)) + '\n';
+    if (const Table rows = refused_writes_table(*report.recent_writes); has_rows(rows))
       text += table_as_text(rows);
     text += '\n';
   }
@@ -147,7 +148,7 @@ std::string markdown_table_with_caption(const std::string& introduction, const T
 }
 
 std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& command) {
-  const check::StoredReport& scan = report.scan;
+  const check::ScanResults& scan = report.scan;
   const Verdict verdict = verdict_of(report);
   std::string text = std::string("# ") + report_title + "\n\n" +
                      markdown_text(describe_scan_scope(report, command)) + "\n\n";
@@ -156,14 +157,14 @@ std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& 
   text += '\n' + markdown_table_with_caption(joined(status_lines(report, command), " "),
                                              readiness_table(report));
   if (const Table blocked = blocked_edits_table(scan.report); has_rows(blocked))
-    text += markdown_section(
-        enforces_everything(report) ? "Whose edits are refused" : "Whose edits would be refused",
-        markdown_table_with_caption(explain_blocked_edits(scan), blocked));
+    text += markdown_section(webhook_enforces_all_rules(report) ? "Whose edits are refused"
+                                                                : "Whose edits would be refused",
+                             markdown_table_with_caption(explain_blocked_edits(scan), blocked));
   if (const auto& writes = report.recent_writes)
-    text += markdown_section(
-        "Recent writes",
-        markdown_table_with_caption(recent_writes_caption(*writes), recent_writes_table(*writes)));
-  if (const Table rows = reach_table(report); has_rows(rows))
+    text += markdown_section("Recent writes",
+                             markdown_table_with_caption(refused_writes_caption(*writes),
+                                                         refused_writes_table(*writes)));
+  if (const Table rows = rule_matches_table(report); has_rows(rows))
     text += markdown_section("Your rules", table_as_markdown(rows) + '\n');
   if (report.has_custom_exceptions)
     text += "<details><summary>" + counted(report.exceptions.size(), "exception") +
@@ -173,7 +174,7 @@ std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& 
 }
 
 // Formats the findings as `check` does, and inserts `before_counts` before the closing summary.
-std::string format_findings_report(check::StoredReport scan, const ScanCommand& command,
+std::string format_findings_report(check::ScanResults scan, const ScanCommand& command,
                                    const std::string& before_counts = {}) {
   const auto writer = writer_of(command, Listed::of_cluster);
   for (std::string& message : scan.failures)
@@ -185,22 +186,22 @@ std::string format_findings_report(check::StoredReport scan, const ScanCommand& 
 }  // namespace
 
 std::string format_scan_report(ClusterReport report, const ScanCommand& command) {
-  check::StoredReport& scan = report.scan;
+  check::ScanResults& scan = report.scan;
   if (command.format != ReportFormat::json)  // The findings already list the missing annotations.
     for (CheckResult& result : scan.report.results) result.patch.clear();
   for (std::string& message : scan.failures) tempo::redact_urls(message);
   NewerNotices().drop_repeats(scan.report);
-  if (command.plans_upgrade || !shows_readiness(command.format))
+  if (command.plans_upgrade || !includes_namespace_readiness(command.format))
     return format_findings_report(std::move(scan), command);
   if (command.format == ReportFormat::text) put_errors_first(scan.report);
-  if (command.format != ReportFormat::json) group_leftover_annotations(scan, command);
+  if (command.format != ReportFormat::json) merge_annotation_removal_hints(scan, command);
   if (command.format == ReportFormat::html) return scan_as_html(report, command);
   if (command.format == ReportFormat::json) {
-    const std::string members = scan_members_as_json(report);
+    const std::string members = format_scan_only_json_fields(report);
     std::string json = format_findings_report(std::move(scan), command);
     return json.insert(json.rfind("\n}"), members);
   }
-  refer_to_common_command(scan.report);
+  point_annotation_hints_to_service_list(scan.report);
   if (command.format == ReportFormat::markdown) {
     const std::string summary = summary_as_markdown(report, command);
     return summary + markdown_section("Findings", format_findings_report(std::move(scan), command));

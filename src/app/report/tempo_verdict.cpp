@@ -14,12 +14,12 @@ namespace tempo_admission::app {
 namespace {
 
 // Returns, for example, "Tempo 2.8 to 3.0 load it".
-std::string describe_loading_versions(const CheckResult& result) {
+std::string describe_tempo_versions_that_load_file(const CheckResult& result) {
   const auto list = list_of(result.loaded_by);
   return "Tempo " + list + (list.find(' ') == list.npos ? " loads it" : " load it");
 }
 
-std::string explain_missing_verdict(const CheckResult& result) {
+std::string explain_why_load_result_unknown(const CheckResult& result) {
   const auto has_any_code = [&result](const auto&... kinds) {
     return std::ranges::any_of(result.findings, [&](const ReportedFinding& reported) {
       return ((reported.finding.what.code == kinds.code) || ...);
@@ -36,7 +36,7 @@ std::string explain_missing_verdict(const CheckResult& result) {
                    code::config_leaving_field))
     return "no verdict: this Tempo may have fields that are not known here";
   if (result.tempo_version_from == policy::VersionSource::unknown && only_some_load(result))
-    return "not every version of Tempo loads it; " + describe_loading_versions(result);
+    return "not every version of Tempo loads it; " + describe_tempo_versions_that_load_file(result);
   return "cannot tell whether Tempo loads it";
 }
 
@@ -47,9 +47,9 @@ bool only_some_load(const CheckResult& result) {
 }
 
 std::string tempo_verdict(const CheckResult& result) {
-  if (!result.tempo_accepts) return explain_missing_verdict(result);
+  if (!result.tempo_accepts) return explain_why_load_result_unknown(result);
   if (only_some_load(result))
-    return describe_loading_versions(result) +
+    return describe_tempo_versions_that_load_file(result) +
            (result.tempo_runs == false ? ", but none runs with it" : "");
   const std::string& version = result.judged_as.empty() ? result.tempo_version : result.judged_as;
   const bool is_from_chart =

@@ -35,15 +35,15 @@ enum class AnnotationMethod : std::uint8_t {
 };
 
 // Services are listed together if they belong to the same Helm release and need the same advice.
-struct GroupKey {
+struct ServiceGroupKey {
   std::string namespace_name;
   std::string release;
   AnnotationMethod method = AnnotationMethod::scan;
   bool is_enforced = false;  // The installed webhook would add the annotations today.
 
-  std::strong_ordering operator<=>(const GroupKey&) const = default;
+  std::strong_ordering operator<=>(const ServiceGroupKey&) const = default;
 };
-using Groups = std::map<GroupKey, PendingAnnotations>;
+using Groups = std::map<ServiceGroupKey, PendingAnnotations>;
 
 // A sentence, and the command that it introduces. The command may be empty.
 struct Advice {
@@ -67,11 +67,11 @@ bool is_webhook_enforcing(const ClusterReport& report, const ScanCommand& comman
 
 Groups group_unannotated_services(const ClusterReport& report, const ScanCommand& command) {
   const auto has_enforced_rule = [](const ReportedFinding& reported) {
-    return !is_fixed_by_patch(reported) || reported.finding.mode == policy::Mode::enforce;
+    return !is_fixed_by_webhook_patch(reported) || reported.finding.mode == policy::Mode::enforce;
   };
   Groups groups;
   for (const CheckResult& result : report.scan.report.results) {
-    if (std::ranges::none_of(result.findings, is_fixed_by_patch)) continue;
+    if (std::ranges::none_of(result.findings, is_fixed_by_webhook_patch)) continue;
     groups[{.namespace_name = result.namespace_name,
             .release = report.scan.references.at(result.file).release,
             .method = choose_annotation_method(result, report),
@@ -82,16 +82,16 @@ Groups group_unannotated_services(const ClusterReport& report, const ScanCommand
   return groups;
 }
 
-std::string group_heading(const GroupKey& key, const PendingAnnotations& services) {
+std::string group_heading(const ServiceGroupKey& key, const PendingAnnotations& services) {
   return services.heading(key.release.empty() ? "in " + key.namespace_name
                                               : "of " + key.namespace_name + '/' + key.release);
 }
 
-std::string command_introduction(bool is_enforced) {
+std::string sentence_introducing_annotate_command(bool is_enforced) {
   return is_enforced ? "To add them, run:" : "To add them once this policy enforces, run:";
 }
 
-std::string empty_patch_command(const GroupKey& key, const PendingAnnotations& services,
+std::string empty_patch_command(const ServiceGroupKey& key, const PendingAnnotations& services,
                                 const ScanCommand& command) {
   ShellCommand patch =
       kubectl_command_for(command.cluster).add({"-n", key.namespace_name, "patch", "service"});
@@ -100,7 +100,7 @@ std::string empty_patch_command(const GroupKey& key, const PendingAnnotations& s
 }
 
 // Returns whether `scan --annotate` would annotate any of the Services today.
-bool would_annotate_today(const Groups& groups) {
+bool would_scan_annotate_any_service(const Groups& groups) {
   return std::ranges::any_of(groups, [](const Groups::value_type& group) {
     return group.first.method == AnnotationMethod::scan && group.first.is_enforced;
   });
@@ -108,17 +108,17 @@ bool would_annotate_today(const Groups& groups) {
 
 // Returns the single `scan --annotate` command that covers all groups with AnnotationMethod::scan,
 // or nullopt if there is no such group.
-std::optional<Advice> common_advice(const Groups& groups, bool annotates_today,
-                                    const ClusterReport& report) {
+std::optional<Advice> advice_to_run_scan_annotate(const Groups& groups, bool annotates_today,
+                                                  const ClusterReport& report) {
   const auto is_for_scan = [](const Groups::value_type& group) {
     return group.first.method == AnnotationMethod::scan;
   };
   if (std::ranges::none_of(groups, is_for_scan)) return std::nullopt;
-  return Advice{command_introduction(annotates_today), report.annotate_command};
+  return Advice{sentence_introducing_annotate_command(annotates_today), report.annotate_command};
 }
 
-// Returns the advice that this group needs in addition to common_advice(), or nullopt if it needs
-// none.
+// Returns the advice that this group needs in addition to advice_to_run_scan_annotate(), or nullopt
+// if it needs none.
 std::optional<Advice> group_specific_advice(const Groups::value_type& group, bool annotates_today,
                                             const ScanCommand& command) {
   const auto& [key, services] = group;
@@ -126,11 +126,11 @@ std::optional<Advice> group_specific_advice(const Groups::value_type& group, boo
     case AnnotationMethod::none:
       return Advice{"No command adds them, because the webhook's selectors leave these out."};
     case AnnotationMethod::kubectl:
-      return Advice{command_introduction(key.is_enforced),
+      return Advice{sentence_introducing_annotate_command(key.is_enforced),
                     empty_patch_command(key, services, command)};
     case AnnotationMethod::kubectl_without_labels:
       return Advice{"--annotate skips a Service without Tempo's name or chart label. " +
-                        command_introduction(key.is_enforced),
+                        sentence_introducing_annotate_command(key.is_enforced),
                     empty_patch_command(key, services, command)};
     case AnnotationMethod::scan:
       break;
@@ -156,7 +156,7 @@ std::string advice_as_markdown(const std::optional<Advice>& advice) {
 
 std::string unannotated_services_as_text(const ClusterReport& report, const ScanCommand& command) {
   const Groups groups = group_unannotated_services(report, command);
-  const bool annotates_today = would_annotate_today(groups);
+  const bool annotates_today = would_scan_annotate_any_service(groups);
   TerminalText text(command.colour.value_or(colour_for_standard_output()));
   for (const auto& group : groups) {
     text.put(group_heading(group.first, group.second), Style::bold).put(":").end_line();
@@ -164,7 +164,7 @@ std::string unannotated_services_as_text(const ClusterReport& report, const Scan
     if (const auto advice = group_specific_advice(group, annotates_today, command))
       write_advice(text, *advice, "  ");
   }
-  if (const auto advice = common_advice(groups, annotates_today, report))
+  if (const auto advice = advice_to_run_scan_annotate(groups, annotates_today, report))
     write_advice(text, *advice, "");
   if (!groups.empty()) text.end_line();
   return text.take();
@@ -173,14 +173,14 @@ std::string unannotated_services_as_text(const ClusterReport& report, const Scan
 std::string unannotated_services_as_markdown(const ClusterReport& report,
                                              const ScanCommand& command) {
   const Groups groups = group_unannotated_services(report, command);
-  const bool annotates_today = would_annotate_today(groups);
+  const bool annotates_today = would_scan_annotate_any_service(groups);
   std::string text;
   for (const auto& group : groups) {
     text += markdown_text(group_heading(group.first, group.second)) + ":\n\n";
     text += table_as_markdown(group.second.table()) + '\n';
     text += advice_as_markdown(group_specific_advice(group, annotates_today, command));
   }
-  return text + advice_as_markdown(common_advice(groups, annotates_today, report));
+  return text + advice_as_markdown(advice_to_run_scan_annotate(groups, annotates_today, report));
 }
 
 }  // namespace tempo_admission::app

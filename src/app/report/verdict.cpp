@@ -38,7 +38,7 @@ struct VerdictReasons {
 
 // Returns the most serious problem of the namespace itself, or "" if it has none. The state of the
 // webhook and the completeness of the scan are not considered.
-std::string find_namespace_problem(const check::NamespaceReadiness& row) {
+std::string find_namespace_problem(const check::EnforcementReadiness& row) {
   if (row.is_exempt) return {};
   if (row.cannot_restart) return "Tempo cannot restart";
   if (row.runs_webhook) return "the webhook does not check its own namespace";
@@ -53,14 +53,14 @@ std::string find_namespace_problem(const check::NamespaceReadiness& row) {
   return row.unguarded.empty() ? "" : "an object is not guarded";
 }
 
-bool uses_uninstalled_policy(const ClusterReport& report) {
+bool scan_policy_differs_from_installed(const ClusterReport& report) {
   return report.scan.policy.installed == check::UsedPolicy::Installed::differs;
 }
 
 // Adds the reason for a scan whose policy is not the installed one, which leaves the verdict
 // unknown. The message speaks only of stored objects, because a scan cannot test the rules that
 // apply only to edits.
-void add_preview_reason(const ClusterReport& report, VerdictReasons& reasons) {
+void add_policy_not_installed_reason(const ClusterReport& report, VerdictReasons& reasons) {
   std::string reason =
       "The scan used the default policy, but another one is installed. Scan with "
       "--policy installed.";
@@ -90,8 +90,8 @@ void add_webhook_reasons(const ClusterReport& report, VerdictReasons& reasons) {
       reasons.problems.push_back(probe_line(webhook));
       break;
     case ProbeResult::Status::not_tested:
-      // Without --policy, add_preview_reason() gives the same advice.
-      if (!uses_uninstalled_policy(report) || report.has_explicit_policy)
+      // Without --policy, add_policy_not_installed_reason() gives the same advice.
+      if (!scan_policy_differs_from_installed(report) || report.has_explicit_policy)
         reasons.unknowns.push_back(probe_line(webhook));
   }
   std::ranges::move(problems_of(webhook), std::back_inserter(reasons.problems));
@@ -102,7 +102,7 @@ void add_webhook_reasons(const ClusterReport& report, VerdictReasons& reasons) {
         "A webhook configuration cannot be listed, so some writes may bypass the webhook.");
 }
 
-void add_namespace_problems(const check::StoredReport& scan, VerdictReasons& reasons) {
+void add_namespace_problems(const check::ScanResults& scan, VerdictReasons& reasons) {
   std::map<std::string, Lines> namespaces_by_problem;
   for (const auto& [name, row] : scan.namespaces)
     if (const std::string problem = find_namespace_problem(row);
@@ -124,7 +124,7 @@ void add_namespace_problems(const check::StoredReport& scan, VerdictReasons& rea
 
 // Describes the namespaces and workloads that were not checked. These gaps may be intended, so they
 // do not change the answer.
-Lines describe_coverage_gaps(const ClusterReport& report) {
+Lines describe_unchecked_namespaces_and_workloads(const ClusterReport& report) {
   Lines lines;
   if (report.is_partial())
     lines.push_back("Only " + first_few(report.scope, 2 * max_names_in_reason) +
@@ -142,7 +142,7 @@ std::string object_title_or_file(const CheckResult& result, const ReportedFindin
 }
 
 void add_namespace_reasons(const ClusterReport& report, VerdictReasons& reasons) {
-  const check::StoredReport& scan = report.scan;
+  const check::ScanResults& scan = report.scan;
   add_namespace_problems(scan, reasons);
   bool are_all_ready = true;
   bool is_any_exempt = false;
@@ -166,9 +166,9 @@ void add_namespace_reasons(const ClusterReport& report, VerdictReasons& reasons)
 
 }  // namespace
 
-bool enforces_everything(const ClusterReport& report) {
+bool webhook_enforces_all_rules(const ClusterReport& report) {
   const auto is_enforced = [](const auto& entry) {
-    const check::NamespaceReadiness& row = entry.second;
+    const check::EnforcementReadiness& row = entry.second;
     return row.is_exempt || (row.mode == policy::Mode::enforce && row.audited.empty());
   };
   return report.webhook && report.webhook->mode == policy::Mode::enforce &&
@@ -190,14 +190,14 @@ Verdict verdict_of(const ClusterReport& report) {
   outages.add(report.scan.report);
   reasons.outages = outages.lines();
   add_namespace_reasons(report, reasons);
-  if (uses_uninstalled_policy(report)) add_preview_reason(report, reasons);
-  Lines coverage_gaps = describe_coverage_gaps(report);
+  if (scan_policy_differs_from_installed(report)) add_policy_not_installed_reason(report, reasons);
+  Lines coverage_gaps = describe_unchecked_namespaces_and_workloads(report);
 
   // Several clusters may share a policy, so a rule that matches nothing here does not change the
   // answer.
   Lines unmatched_rules = describe_unmatched_rules(report);
 
-  const bool is_enforcing = enforces_everything(report);
+  const bool is_enforcing = webhook_enforces_all_rules(report);
   Verdict verdict{is_enforcing ? "Is all well?" : "May I enforce?"};
   if (!reasons.problems.empty() || (is_enforcing && !reasons.outages.empty()))
     verdict.answer = Verdict::Answer::no;
@@ -209,7 +209,7 @@ Verdict verdict_of(const ClusterReport& report) {
   return verdict;
 }
 
-std::string why_not_ready(const check::NamespaceReadiness& row) {
+std::string why_not_ready(const check::EnforcementReadiness& row) {
   if (std::string problem = find_namespace_problem(row); !problem.empty() || row.is_exempt)
     return problem;
   if (row.is_webhook_unresponsive) return "the webhook does not answer";

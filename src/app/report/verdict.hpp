@@ -27,7 +27,7 @@ struct Verdict {
 };
 
 // Whether the installed webhook enforces every rule and limit in all scanned namespaces.
-[[nodiscard]] bool enforces_everything(const ClusterReport& report);
+[[nodiscard]] bool webhook_enforces_all_rules(const ClusterReport& report);
 
 // Answers "May I enforce?", or "Is all well?" if the webhook already enforces everything. "Yes"
 // requires a complete scan, every namespace ready or exempt, and a webhook that answered the probe
@@ -37,7 +37,7 @@ struct Verdict {
 
 // Returns the reason why the webhook should not enforce in a namespace, or "" if the namespace is
 // ready or exempt.
-[[nodiscard]] std::string why_not_ready(const check::NamespaceReadiness& row);
+[[nodiscard]] std::string why_not_ready(const check::EnforcementReadiness& row);
 
 // Returns the names of the objects and files in the report that keep Tempo from starting.
 [[nodiscard]] Lines obstacles_to_restart(const check::CheckReport& report);

@@ -27,8 +27,8 @@ namespace {
 // holds for a custom resource whose CRD is not installed, which normally gives a 404. The API
 // server checks permissions first, so a missing CRD can give a 403 too. In that case, this looks
 // for the CRD through API discovery, which every user may read.
-bool is_list_complete(const check::StoredKind& kind, unsigned status, client::ApiServer& api,
-                      client::Deadline deadline) {
+bool is_list_successful_or_crd_absent(const check::StoredKind& kind, unsigned status,
+                                      client::ApiServer& api, client::Deadline deadline) {
   if (status == 200 || kind.group.find('.') == std::string_view::npos) return status == 200;
   return status == 404 || (status == 403 && is_resource_served(api, kind, deadline) == false);
 }
@@ -36,10 +36,10 @@ bool is_list_complete(const check::StoredKind& kind, unsigned status, client::Ap
 // The namespace name that lists objects in all namespaces.
 constexpr const char* whole_cluster = "";
 
-bool is_needed(const check::StoredKind& kind, const ScanCommand& command,
-               const check::StoredObjects& objects) {
+bool needs_to_list_kind(const check::StoredKind& kind, const ScanCommand& command,
+                        const check::StoredObjects& objects) {
   if (kind.kind.ends_with("Monitor") && command.skips_service_monitors) return false;
-  if (kind.is_network_kind() && !objects.has_tokens()) return false;
+  if (kind.is_in_networking_api_group() && !objects.has_declared_gateway_tokens()) return false;
   if (kind.is_optional() && (command.plans_upgrade || command.options.include_installation_parts))
     return false;
   return kind.kind != "Namespace" || !command.webhook.namespaces.requirements.empty();
@@ -47,7 +47,7 @@ bool is_needed(const check::StoredKind& kind, const ScanCommand& command,
 
 std::set<std::string> namespaces_to_list(const check::StoredKind& kind, const ScanCommand& command,
                                          const check::StoredObjects& objects) {
-  if (!is_needed(kind, command, objects)) return {};
+  if (!needs_to_list_kind(kind, command, objects)) return {};
   if (kind.kind == "Namespace") return {whole_cluster};
   return scanned_namespaces(command);
 }
@@ -69,7 +69,7 @@ Lines list_all_objects(client::ApiServer& api, const ScanCommand& command,
       };
       const auto last_response = api.list(collection_path(kind, name), visit, deadline);
       const unsigned status = last_response ? last_response->status : 0;
-      if (is_list_complete(kind, status, api, deadline)) continue;
+      if (is_list_successful_or_crd_absent(kind, status, api, deadline)) continue;
       if (status == 403 && kind.is_optional())
         objects.skip(kind);
       else
@@ -113,14 +113,14 @@ check::CheckOptions build_check_options(const ScanCommand& command, const ReadyP
   return options;
 }
 
-check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& command,
-                                 const ReadyPolicy& policy) {
+check::ScanResults scan_cluster(client::ApiServer& api, const ScanCommand& command,
+                                const ReadyPolicy& policy) {
   check::StoredObjects objects(policy.policy, build_check_options(command, policy), command.webhook,
                                admission::decide_any_kind);
   Progress progress(0);
   Lines failures = list_all_objects(api, command, objects, progress);
   progress.show("; judging those of Tempo");
-  check::StoredReport stored = std::move(objects).judge(std::move(failures));
+  check::ScanResults stored = std::move(objects).judge(std::move(failures));
 
   redact_urls(stored.report);
   return stored;

@@ -28,7 +28,7 @@ namespace tempo_admission::app {
 
 // Lists and checks the objects. Failed list requests are added to the report's `failures`; a report
 // with any failure is incomplete.
-[[nodiscard]] check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& command,
-                                               const ReadyPolicy& policy);
+[[nodiscard]] check::ScanResults scan_cluster(client::ApiServer& api, const ScanCommand& command,
+                                              const ReadyPolicy& policy);
 
 }  // namespace tempo_admission::app

@@ -63,7 +63,7 @@ std::string event_message(const check::CheckResult& result) {
 
 // Every Service lacks its annotations until the webhook enforces, so that alone does not justify a
 // Warning.
-bool deserves_warning(const check::CheckResult& result) {
+bool needs_warning_event(const check::CheckResult& result) {
   return std::ranges::any_of(result.findings, [](const check::ReportedFinding& reported) {
     const Diagnostic& diagnostic = reported.finding.what;
     return diagnostic.severity == Severity::error ||
@@ -75,7 +75,7 @@ bool deserves_warning(const check::CheckResult& result) {
 client::Request finding_event_request(const check::CheckResult& result,
                                       const check::ObjectReference& object, const char* reason) {
   return event_request({.component = "tempo-admission-scan",
-                        .type = deserves_warning(result) ? "Warning" : "Normal",
+                        .type = needs_warning_event(result) ? "Warning" : "Normal",
                         .reason = result.findings.empty() ? "FindingsResolved" : reason,
                         .message = event_message(result),
                         .api_version = object.api_version,
@@ -106,7 +106,7 @@ WriteResult send_event(const check::CheckResult& result, const check::ObjectRefe
 
 }  // namespace
 
-void FindingEvents::write(const check::StoredReport& scan, client::ApiServer& api,
+void FindingEvents::write(const check::ScanResults& scan, client::ApiServer& api,
                           client::Deadline deadline, Log& log) {
   const client::Deadline now = client::Deadline::clock::now();
   // Rebuilding the map forgets the objects that no longer exist.
@@ -118,7 +118,7 @@ void FindingEvents::write(const check::StoredReport& scan, client::ApiServer& ap
     const std::string& uid = scan.references.at(result.file).uid;
     const auto& [digest, time] = last_events_[uid] = previous_events[uid];
     const bool has_changed = findings_digest(result) != digest;
-    if (has_changed || (deserves_warning(result) && now - time >= renewal_interval_))
+    if (has_changed || (needs_warning_event(result) && now - time >= renewal_interval_))
       due.emplace(has_changed ? client::Deadline::min() : time, &result);
   }
   for (const auto& [time, result] : due) {

@@ -24,7 +24,7 @@ class FindingEvents {
   // Writes an Event for each object whose findings have changed since its last Event, and then
   // renews the Warning Events that are due, oldest first. Events that cannot be written before the
   // deadline are retried after the next scan. `scan` must be a complete scan.
-  void write(const check::StoredReport& scan, client::ApiServer& api, client::Deadline deadline,
+  void write(const check::ScanResults& scan, client::ApiServer& api, client::Deadline deadline,
              Log& log);
 
  private:
@@ -32,7 +32,7 @@ class FindingEvents {
   WriteCounters& counters_;
   // A digest of the findings and the time of the last Event, by the object's uid.
   std::map<std::string, std::pair<std::string, client::Deadline>> last_events_;
-  EventPace pace_;
+  EventRateLimiter pace_;
 };
 
 }  // namespace tempo_admission::app

@@ -33,9 +33,9 @@ bool is_refusal_event(const kube::Object& event) {
 
 // Returns a group for each violation that the Event lists. Anyone can forge such an Event, so the
 // length of names and the number of violations are capped, as the webhook itself caps them.
-std::set<RecentWrites::Group> parse_event_groups(const kube::Object& event) {
+std::set<RecentRefusedWrites::Group> parse_violations_in_event(const kube::Object& event) {
   const kube::JsonValue object = event.json()["involvedObject"];
-  RecentWrites::Group group;
+  RecentRefusedWrites::Group group;
   group.namespace_name = event.namespace_name();
   group.kind = sanitize_name(object["kind"].string_or_empty());
   group.name = sanitize_name(object["name"].string_or_empty());
@@ -45,7 +45,7 @@ std::set<RecentWrites::Group> parse_event_groups(const kube::Object& event) {
   const std::string_view violations =
       event.annotations().find(refusal_event::violations_annotation).value_or("[]");
   kube::JsonReader reader;
-  std::set<RecentWrites::Group> groups;
+  std::set<RecentRefusedWrites::Group> groups;
   for (const auto& [i, violation] : reader.read({violations}).value_or(kube::JsonValue())) {
     group.tenant = sanitize_name(violation["tenant"].string_or_empty());
     group.code = sanitize_name(violation["code"].string_or_empty());
@@ -56,12 +56,12 @@ std::set<RecentWrites::Group> parse_event_groups(const kube::Object& event) {
   return groups;
 }
 
-void count_event(const kube::Object& event, RecentWrites& writes) {
+void count_event(const kube::Object& event, RecentRefusedWrites& writes) {
   const auto time = parse_rfc3339(event.json()["lastTimestamp"].string_or_empty());
   if (!time || !is_refusal_event(event)) return;
   writes.oldest = std::min(writes.oldest.value_or(*time), *time);
-  for (const RecentWrites::Group& group : parse_event_groups(event)) {
-    RecentWrites::Tally& tally = writes.groups[group];
+  for (const RecentRefusedWrites::Group& group : parse_violations_in_event(event)) {
+    RecentRefusedWrites::EventCount& tally = writes.groups[group];
     ++tally.events;
     tally.last = std::max(tally.last, *time);
   }
@@ -69,14 +69,14 @@ void count_event(const kube::Object& event, RecentWrites& writes) {
 
 }  // namespace
 
-RecentWrites list_recent_writes(client::ApiServer& api, const ScanCommand& command,
-                                const WebhookState& webhook) {
+RecentRefusedWrites list_recent_refused_writes(client::ApiServer& api, const ScanCommand& command,
+                                               const WebhookState& webhook) {
   constexpr check::StoredKind events{"", "Event", "events"};
   const std::string query =
       "?fieldSelector=" +
       client::percent_encoded("source=" + std::string(refusal_event::component));
   const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;
-  RecentWrites writes;
+  RecentRefusedWrites writes;
   kube::JsonReader reader;
   std::set<std::string> seen_uids;  // A paginated list that restarts returns some Events twice.
   const auto visit = [&](std::string_view json) -> Result<void> {

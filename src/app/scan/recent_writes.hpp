@@ -9,7 +9,8 @@
 namespace tempo_admission::app {
 
 // A failure to list Events does not fail the scan. The result's `why_unknown` then has the reason.
-[[nodiscard]] RecentWrites list_recent_writes(client::ApiServer& api, const ScanCommand& command,
-                                              const WebhookState& webhook);
+[[nodiscard]] RecentRefusedWrites list_recent_refused_writes(client::ApiServer& api,
+                                                             const ScanCommand& command,
+                                                             const WebhookState& webhook);
 
 }  // namespace tempo_admission::app

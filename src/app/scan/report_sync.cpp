@@ -32,9 +32,9 @@ constexpr check::StoredKind wg_policy_api{"wgpolicyk8s.io", "PolicyReport", "pol
 constexpr check::StoredKind open_reports_api{"openreports.io", "Report", "reports", "v1alpha1"};
 
 // Manages our reports in one of the two report APIs. The constructor's arguments must outlive it.
-class ClusterReports {
+class PolicyReportStore {
  public:
-  ClusterReports(const check::StoredKind& api, ClusterWriter& writer)
+  PolicyReportStore(const check::StoredKind& api, ClusterWriter& writer)
       : api_(api), writer_(writer) {}
 
   // Lists our stored reports. Returns the first failed response, or else the last response.
@@ -79,7 +79,7 @@ class ClusterReports {
   }
 
  private:
-  struct ListedReport {
+  struct StoredReportMetadata {
     std::string version, object_kind, digest;
   };
 
@@ -103,7 +103,7 @@ class ClusterReports {
   const check::StoredKind& api_;
   ClusterWriter& writer_;
   kube::JsonReader reader_;
-  std::map<std::string, ListedReport> unmatched_reports_;  // by path
+  std::map<std::string, StoredReportMetadata> unmatched_reports_;  // by path
 };
 
 Result<const check::StoredKind*> find_report_api(const ClusterWriter& writer) {
@@ -120,13 +120,13 @@ Result<const check::StoredKind*> find_report_api(const ClusterWriter& writer) {
 
 }  // namespace
 
-void sync_policy_reports(const check::StoredReport& complete_scan,
+void sync_policy_reports(const check::ScanResults& complete_scan,
                          const std::set<std::string>& namespaces, ClusterWriter& writer) {
   const auto api = find_report_api(writer);
   if (!api)
     return writer.record_failure(WriteTarget::report, WriteResult::failed,
                                  "cannot write reports: " + api.error().message);
-  ClusterReports reports(**api, writer);
+  PolicyReportStore reports(**api, writer);
   if (const ApiResponse last_response = reports.list(namespaces);
       !last_response || !last_response->is_success())
     return writer.record_failure(WriteTarget::report, classify_write_response(last_response),
@@ -138,7 +138,7 @@ void sync_policy_reports(const check::StoredReport& complete_scan,
   if (*api == &open_reports_api) return;
   // Delete reports that we wrote while the cluster had only openreports.io. If that API cannot be
   // listed, we have no reports in it.
-  ClusterReports fallback_reports(open_reports_api, writer);
+  PolicyReportStore fallback_reports(open_reports_api, writer);
   if (fallback_reports.list(namespaces))
     fallback_reports.delete_stale_reports(complete_scan.unlisted_kinds);
 }

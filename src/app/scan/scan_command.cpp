@@ -46,8 +46,8 @@
 namespace tempo_admission::app {
 namespace {
 
-struct ScanPass {
-  check::StoredReport scan;
+struct ScanOutcome {
+  check::ScanResults scan;
   Lines notes = {};
   Lines write_failures = {};
   std::size_t annotated = 0;  // the number of Services that were annotated
@@ -55,9 +55,10 @@ struct ScanPass {
 
 // An incomplete scan writes nothing to the cluster, because it may have missed a finding or a
 // Service's ServiceMonitor.
-ScanPass scan_and_write(ScanSetup& setup, ServiceAnnotator& annotator, WriteCounters& counters) {
+ScanOutcome scan_and_write_to_cluster(ScanSetup& setup, ServiceAnnotator& annotator,
+                                      WriteCounters& counters) {
   const ScanCommand& command = setup.command;
-  ScanPass pass{scan_cluster(setup.api, command, setup.policy)};
+  ScanOutcome pass{scan_cluster(setup.api, command, setup.policy)};
   if (!pass.scan.failures.empty()) return pass;
   ClusterWriter writer(setup.api, counters, client::Deadline::clock::now() + command.timeout);
   if (const std::size_t annotated = annotator.annotate(pass.scan.to_annotate, writer);
@@ -69,7 +70,8 @@ ScanPass scan_and_write(ScanSetup& setup, ServiceAnnotator& annotator, WriteCoun
   }
   if (command.writes_reports && pass.scan.failures.empty())
     sync_policy_reports(pass.scan, scanned_namespaces(command), writer);
-  if (!pass.scan.unlisted_kinds.empty()) pass.notes.push_back(describe_unlisted_kinds(pass.scan));
+  if (!pass.scan.unlisted_kinds.empty())
+    pass.notes.push_back(describe_kinds_forbidden_to_list(pass.scan));
   pass.write_failures = writer.failures();
   return pass;
 }
@@ -81,15 +83,15 @@ std::string cluster_display_name(const client::ClusterAccess& access) {
 
 // Adds the details that only a printed report needs. The periodic scan (--every) does not call
 // this.
-ClusterReport build_cluster_report(check::StoredReport scan, ScanSetup& setup) {
+ClusterReport build_cluster_report(check::ScanResults scan, ScanSetup& setup) {
   const ScanCommand& command = setup.command;
   ClusterReport report{std::move(scan), cluster_display_name(command.cluster), now_in_seconds()};
   if (command.plans_upgrade) return report;
   if (!scans_whole_cluster(command)) report.scope = command.namespaces;
   record_policy_exceptions(setup.policy, command, report);
-  examine_webhook(setup, report);
-  if (report.webhook && shows_readiness(command.format))
-    report.recent_writes = list_recent_writes(setup.api, command, *report.webhook);
+  record_policy_and_webhook_state(setup, report);
+  if (report.webhook && includes_namespace_readiness(command.format))
+    report.recent_writes = list_recent_refused_writes(setup.api, command, *report.webhook);
   if (command.format == ReportFormat::html)
     report.limits = check::bounded_limits(
         setup.policy.policy, build_check_options(command, setup.policy), report.scan.tempos);
@@ -102,14 +104,15 @@ int scan_once(ScanSetup& setup, const ScanCommand& original_command) {
   const ScanCommand& command = setup.command;
   ServiceAnnotator annotator;
   WriteCounters unused_counters;
-  auto [scan, notes, write_failures, annotated] = scan_and_write(setup, annotator, unused_counters);
+  auto [scan, notes, write_failures, annotated] =
+      scan_and_write_to_cluster(setup, annotator, unused_counters);
   if (command.webhook.annotates && annotated == 0)
     notes.push_back("annotated 0 Services, because " +
                     explain_why_none_annotated(scan, command.webhook));
   ClusterReport report = build_cluster_report(std::move(scan), setup);
   report.has_explicit_policy = original_command.names_policy;
   report.annotate_command = build_annotate_command(original_command, command.cluster.context);
-  if (!shows_readiness(command.format)) {
+  if (!includes_namespace_readiness(command.format)) {
     notes.push_back(describe_used_policy(report.scan.policy));
     const Verdict verdict = verdict_of(report);
     notes.push_back(verdict.headline() + ' ' + joined(verdict.reasons, " "));
@@ -132,7 +135,8 @@ int scan_once(ScanSetup& setup, const ScanCommand& original_command) {
 
 // Checks whether the two webhook configurations exist. A configuration is omitted from the result
 // if its request fails with anything but 404.
-Registrations read_registrations(const ScanCommand& command, client::ApiServer& api, Log& log) {
+Registrations check_webhook_configurations_exist(const ScanCommand& command, client::ApiServer& api,
+                                                 Log& log) {
   Registrations registrations;
   if (command.registration.empty()) return registrations;
   for (const std::string kind : {"mutating", "validating"}) {
@@ -152,13 +156,14 @@ Registrations read_registrations(const ScanCommand& command, client::ApiServer& 
   return registrations;
 }
 
-Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gauges,
-                                     FindingEvents& events, ServiceAnnotator& annotator, Log& log) {
+Result<void, Lines> scan_and_publish_metrics_and_events(const ScanCommand& command,
+                                                        ScanGauges& gauges, FindingEvents& events,
+                                                        ServiceAnnotator& annotator, Log& log) {
   auto setup = set_up_scan(command);
   if (!setup) return tl::unexpected(setup.error());
-  gauges.record_registrations(read_registrations(command, setup->api, log));
+  gauges.record_webhook_registrations(check_webhook_configurations_exist(command, setup->api, log));
   const auto [scan, notes, write_failures, annotated] =
-      scan_and_write(*setup, annotator, gauges.writes());
+      scan_and_write_to_cluster(*setup, annotator, gauges.writes());
   for (const std::string& note : notes) log.say(LogLevel::info, "note", note);
   for (const std::string& message : write_failures)
     log.say(LogLevel::warn, "write failed", message);
@@ -206,7 +211,8 @@ int scan_repeatedly(const ScanCommand& command) {
   constexpr std::chrono::milliseconds longest_pause_after_failure = std::chrono::minutes(5);
   std::chrono::milliseconds pause{};
   do {
-    const auto published = scan_and_publish(command, gauges, events, annotator, log);
+    const auto published =
+        scan_and_publish_metrics_and_events(command, gauges, events, annotator, log);
     pause = published ? command.every : std::min(command.every, longest_pause_after_failure);
     if (published) continue;
     gauges.record_failed_scan();
@@ -221,7 +227,7 @@ int scan_repeatedly(const ScanCommand& command) {
 int run(const ScanCommand& original_command) {
   ScanCommand command = original_command;
   const auto kubectl =
-      prepare_cluster_access(command.cluster, CurrentContext::used, command.timeout);
+      prepare_cluster_access(command.cluster, CurrentContextFallback::used, command.timeout);
   if (!kubectl) return report_failed_run(command, {kubectl.error().message});
   auto setup = set_up_scan(command);
   if (!setup) return report_failed_run(command, setup.error());

@@ -66,7 +66,7 @@ void add_finding_gauges(MetricsPage& page, const check::CheckReport& report) {
   }
 }
 
-void add_restart_gauge(MetricsPage& page, const check::CheckReport& report) {
+void add_startup_error_gauge(MetricsPage& page, const check::CheckReport& report) {
   auto& gauge = page.gauge("tempo_admission_scan_stops_tempo",
                            "1 if an error with this code keeps Tempo from starting");
   for (const check::CheckResult& result : report.results) {
@@ -88,7 +88,7 @@ void add_restart_gauge(MetricsPage& page, const check::CheckReport& report) {
 void ScanGauges::record_complete_scan(const check::CheckReport& report) {
   MetricsPage page;
   add_finding_gauges(page, report);
-  add_restart_gauge(page, report);
+  add_startup_error_gauge(page, report);
   add(page.gauge("tempo_admission_scan_judged_objects", "Objects that a rule selects"), {},
       report.results.size());
   add(page.gauge("tempo_admission_scan_not_judged",
@@ -107,7 +107,7 @@ void ScanGauges::record_failed_scan() {
   is_complete_ = false;
 }
 
-void ScanGauges::record_registrations(Registrations registrations) {
+void ScanGauges::record_webhook_registrations(Registrations registrations) {
   const std::lock_guard lock(mutex_);
   registrations_ = std::move(registrations);
 }

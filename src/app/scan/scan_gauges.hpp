@@ -22,7 +22,7 @@ class ScanGauges final : public server::Probes {
   void record_complete_scan(const check::CheckReport& report);
   // Keeps the findings of the last complete scan, so that a failed scan does not resolve an alert.
   void record_failed_scan();
-  void record_registrations(Registrations registrations);
+  void record_webhook_registrations(Registrations registrations);
   [[nodiscard]] WriteCounters& writes() { return writes_; }
 
   // The process is ready after its first scan, even a failed one, so that Prometheus can scrape the

@@ -33,7 +33,8 @@ Result<ScanSetup, Lines> set_up_with_installed_policy(ScanCommand command, const
                                          client::Deadline::clock::now() + command.timeout);
   if (!lookup) return tl::unexpected(Lines{lookup.error().message});
   InstalledPolicy& installed = *lookup;
-  fetch_exact_values(api, installed, client::Deadline::clock::now() + command.timeout);
+  load_annotation_values_from_secret(api, installed,
+                                     client::Deadline::clock::now() + command.timeout);
   command.webhook.namespaces = installed.webhook.namespaces;
   command.webhook.objects = installed.webhook.objects;
   command.webhook.checks_workloads = installed.webhook.checks_workloads;
@@ -55,9 +56,9 @@ bool matches_installed_policy(const ScanSetup& setup, const InstalledPolicy& ins
 
 // Describes the policy rules whose objects are not sent to the webhook from the namespace `name`.
 // If its labels cannot be read, any selector on labels is assumed to exclude the namespace.
-Lines fetch_unsent_rules_in_namespace(const std::string& name,
-                                      const policy::Policy& installed_policy,
-                                      const UnsentRules& unsent, ScanSetup& setup) {
+Lines fetch_rules_bypassed_in_namespace(const std::string& name,
+                                        const policy::Policy& installed_policy,
+                                        const UnsentRules& unsent, ScanSetup& setup) {
   std::string json = minimal_namespace_json(name);
   if (depends_on_namespace_labels(unsent.registered)) {
     const auto response =
@@ -68,25 +69,26 @@ Lines fetch_unsent_rules_in_namespace(const std::string& name,
   }
   kube::JsonReader reader;
   const kube::Object stored(reader.read({json}).value_or(kube::JsonValue()));
-  return unsent_rules_in_namespace(installed_policy, unsent, stored.labels());
+  return describe_rules_bypassed_in_namespace(installed_policy, unsent, stored.labels());
 }
 
 // Sets `has_unsent_rule` for each namespace in which the policy selects objects that the API server
 // does not send to the webhook.
-void mark_unsent_rules(const policy::Policy& installed_policy, const UnsentRules& unsent,
-                       ScanSetup& setup, check::StoredReport& scan) {
+void mark_namespaces_bypassing_webhook(const policy::Policy& installed_policy,
+                                       const UnsentRules& unsent, ScanSetup& setup,
+                                       check::ScanResults& scan) {
   if (unsent.lines.empty() && unsent.left_out.empty()) return;
   if (scan.namespaces.empty()) scan.policy.unsent = unsent.lines;
   for (auto& [name, row] : scan.namespaces)
     for (const std::string& line :
-         fetch_unsent_rules_in_namespace(name, installed_policy, unsent, setup)) {
+         fetch_rules_bypassed_in_namespace(name, installed_policy, unsent, setup)) {
       row.has_unsent_rule = true;
       if (!is_one_of(line, scan.policy.unsent)) scan.policy.unsent.push_back(line);
     }
 }
 
-void compare_with_installed(ScanSetup& setup, ClusterReport& report) {
-  check::StoredReport& scan = report.scan;
+void compare_with_installed_policy(ScanSetup& setup, ClusterReport& report) {
+  check::ScanResults& scan = report.scan;
   using enum check::UsedPolicy::Installed;
   const auto installed = find_installed_policy(
       setup.api, {}, {}, client::Deadline::clock::now() + setup.command.timeout);
@@ -102,7 +104,8 @@ void compare_with_installed(ScanSetup& setup, ClusterReport& report) {
   report.webhook = read_webhook_state(**installed, setup.api,
                                       client::Deadline::clock::now() + setup.command.timeout);
   if (scan.policy.installed == same) report.webhook->probe.next_step = "Scan with that flag.";
-  mark_unsent_rules((*installed)->ready.policy, report.webhook->unsent, setup, scan);
+  mark_namespaces_bypassing_webhook((*installed)->ready.policy, report.webhook->unsent, setup,
+                                    scan);
   for (auto& [name, row] : scan.namespaces) {
     if (!setup.command.webhook.mode) row.mode = under_ceiling(row.mode, report.webhook->mode);
     row.has_other_policy = scan.policy.installed == differs;
@@ -112,7 +115,7 @@ void compare_with_installed(ScanSetup& setup, ClusterReport& report) {
 }
 
 // Prefers the namespaces in which Tempo runs, because the user most likely has permissions there.
-ProbeNamespaces namespaces_to_probe(const ScanCommand& command, const check::StoredReport& scan) {
+ProbeNamespaces namespaces_to_probe(const ScanCommand& command, const check::ScanResults& scan) {
   if (!scans_whole_cluster(command))
     return {.preferred = command.namespaces, .allows_others = false};
   ProbeNamespaces namespaces;
@@ -128,7 +131,7 @@ void probe_installed_webhook(const InstalledPolicy& installed, ScanSetup& setup,
   webhook.probe = probe_webhook(setup.api, installed, webhook.unsent,
                                 namespaces_to_probe(setup.command, report.scan), deadline);
   report.scan.policy.installed = check::UsedPolicy::Installed::same;
-  mark_unsent_rules(setup.policy.policy, webhook.unsent, setup, report.scan);
+  mark_namespaces_bypassing_webhook(setup.policy.policy, webhook.unsent, setup, report.scan);
 }
 
 }  // namespace
@@ -136,25 +139,25 @@ void probe_installed_webhook(const InstalledPolicy& installed, ScanSetup& setup,
 Result<ScanSetup, Lines> set_up_scan(ScanCommand command) {
   auto api = client::ApiServer::open(command.cluster);
   if (!api) return tl::unexpected(Lines{api.error().message});
-  if (const auto name = parse_registration_name(command.policy.source))
+  if (const auto name = parse_installed_policy_argument(command.policy.source))
     return set_up_with_installed_policy(std::move(command), *name, *std::move(api));
   auto policy = load_chosen_policy(command.policy);
   if (!policy) return tl::unexpected(policy.error());
   return ScanSetup{std::move(command), *std::move(policy), *std::move(api)};
 }
 
-void examine_webhook(ScanSetup& setup, ClusterReport& report) {
-  check::StoredReport& scan = report.scan;
+void record_policy_and_webhook_state(ScanSetup& setup, ClusterReport& report) {
+  check::ScanResults& scan = report.scan;
   scan.policy.name = setup.command.policy.source;
   for (const policy::PolicyEffect& row : effects_of(setup.policy.policy, now_in_seconds()))
     scan.policy.effects.push_back(row.line());
   if (setup.installed)
     probe_installed_webhook(*setup.installed, setup, report);
   else if (scan.failures.empty())
-    compare_with_installed(setup, report);
+    compare_with_installed_policy(setup, report);
   else
     scan.policy.why_unknown = "the scan is incomplete";
-  if (report.webhook && report.webhook->is_known_not_to_answer())
+  if (report.webhook && report.webhook->is_known_unresponsive())
     for (auto& [name, row] : scan.namespaces) row.is_webhook_unresponsive = true;
 }
 

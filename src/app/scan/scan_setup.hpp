@@ -25,6 +25,6 @@ struct ScanSetup {
 // Records in `report` which policy was used and the state of the installed webhook. With `--policy
 // installed`, this also sends a probe. Namespaces are marked as not ready if the webhook has a
 // different policy or does not answer.
-void examine_webhook(ScanSetup& setup, ClusterReport& report);
+void record_policy_and_webhook_state(ScanSetup& setup, ClusterReport& report);
 
 }  // namespace tempo_admission::app

@@ -76,7 +76,7 @@ std::size_t ServiceAnnotator::annotate(const std::vector<check::UnannotatedServi
   return annotated;
 }
 
-std::string explain_why_none_annotated(const check::StoredReport& scan,
+std::string explain_why_none_annotated(const check::ScanResults& scan,
                                        const check::InstalledWebhook& webhook) {
   if (!scan.failures.empty()) return "the scan is incomplete";
   if (!scan.to_annotate.empty()) return "no patch has succeeded";
@@ -94,7 +94,7 @@ std::string explain_why_none_annotated(const check::StoredReport& scan,
 
 std::string build_annotate_command(const ScanCommand& scan_command, const std::string& context) {
   const bool uses_installed_policy =
-      parse_registration_name(scan_command.policy.source).has_value();
+      parse_installed_policy_argument(scan_command.policy.source).has_value();
   ShellCommand command{"tempo-admission", "scan", "--policy",
                        uses_installed_policy ? scan_command.policy.source : "installed",
                        "--annotate"};

@@ -32,7 +32,7 @@ class ServiceAnnotator {
 };
 
 // Explains why a scan with --annotate has annotated no Service.
-[[nodiscard]] std::string explain_why_none_annotated(const check::StoredReport& scan,
+[[nodiscard]] std::string explain_why_none_annotated(const check::ScanResults& scan,
                                                      const check::InstalledWebhook& webhook);
 
 // Returns the `scan --annotate` command line for the same cluster, namespaces and webhook as

@@ -26,7 +26,7 @@ bool is_not_found_status(const client::Response& response) {
   return status["kind"].string() == "Status" && status["code"].integer() == response.status;
 }
 
-ConfigMapRead interpret_get_response(const client::Response& response, std::string json) {
+ConfigMapGetResult interpret_get_response(const client::Response& response, std::string json) {
   if (response.status == 200 && !json.empty()) return {ReadResult::read, std::move(json)};
   if (is_not_found_status(response)) return {ReadResult::absent};
   const bool is_forbidden = response.status == 401 || response.status == 403;
@@ -38,15 +38,17 @@ ConfigMapRead interpret_get_response(const client::Response& response, std::stri
 
 // Retries at once if the connection was dropped. The HTTP client's own retry waits a second, which
 // is too long for an admission review.
-ConfigMapRead ConfigMapClient::get(std::string_view namespace_name, std::string_view name,
-                                   std::size_t limit_bytes, client::Deadline deadline) {
-  ConfigMapRead read = get_once(namespace_name, name, limit_bytes, deadline);
+ConfigMapGetResult ConfigMapClient::get(std::string_view namespace_name, std::string_view name,
+                                        std::size_t limit_bytes, client::Deadline deadline) {
+  ConfigMapGetResult read = get_without_retry(namespace_name, name, limit_bytes, deadline);
   const bool was_dropped = read.result == ReadResult::failed && !api_;
-  return was_dropped ? get_once(namespace_name, name, limit_bytes, deadline) : read;
+  return was_dropped ? get_without_retry(namespace_name, name, limit_bytes, deadline) : read;
 }
 
-ConfigMapRead ConfigMapClient::get_once(std::string_view namespace_name, std::string_view name,
-                                        std::size_t limit_bytes, client::Deadline deadline) {
+ConfigMapGetResult ConfigMapClient::get_without_retry(std::string_view namespace_name,
+                                                      std::string_view name,
+                                                      std::size_t limit_bytes,
+                                                      client::Deadline deadline) {
   if (!kube::is_dns_subdomain(namespace_name) || !kube::is_dns_subdomain(name))
     return {ReadResult::absent};
   if (!api_) {

@@ -13,7 +13,7 @@
 
 namespace tempo_admission::app {
 
-struct ConfigMapRead {
+struct ConfigMapGetResult {
   ReadResult result = ReadResult::failed;
   std::string json = {};
   std::string detail = {};  // the error, for the log only: it may reveal addresses and accounts
@@ -25,12 +25,12 @@ class ConfigMapClient {
   explicit ConfigMapClient(client::ClusterAccess access) : access_(std::move(access)) {}
 
   // An invalid name is reported as absent, without a request.
-  [[nodiscard]] ConfigMapRead get(std::string_view namespace_name, std::string_view name,
-                                  std::size_t limit_bytes, client::Deadline deadline);
+  [[nodiscard]] ConfigMapGetResult get(std::string_view namespace_name, std::string_view name,
+                                       std::size_t limit_bytes, client::Deadline deadline);
 
  private:
-  ConfigMapRead get_once(std::string_view namespace_name, std::string_view name,
-                         std::size_t limit_bytes, client::Deadline deadline);
+  ConfigMapGetResult get_without_retry(std::string_view namespace_name, std::string_view name,
+                                       std::size_t limit_bytes, client::Deadline deadline);
 
   client::ClusterAccess access_;
   std::optional<client::ApiServer> api_;

@@ -47,7 +47,7 @@ class ConfigMapReader::Order {
  public:
   Order(Wanted wanted, std::function<void()> on_done, ConfigMapReader& reader)
       : wanted_(std::move(wanted)), on_done_(std::move(on_done)), reader_(reader) {}
-  ~Order() { reader_.release_bytes(held_bytes_); }
+  ~Order() { reader_.release_reserved_memory(held_bytes_); }
   Order(const Order&) = delete;
   Order& operator=(const Order&) = delete;
 
@@ -60,22 +60,22 @@ class ConfigMapReader::Order {
     for (const std::string& name : wanted_.names) {
       if (ReadClock::now() >= deadline) break;
       has_begun_ = true;
-      ConfigMapRead read = client.get(wanted_.namespace_name, name, bytes_left, deadline);
+      ConfigMapGetResult read = client.get(wanted_.namespace_name, name, bytes_left, deadline);
       bytes_left -= read.json.size();
       if (detail.empty()) detail = read.detail;
       const std::lock_guard lock(mutex_);
       reads_.push_back(std::move(read));
     }
     held_bytes_ -= bytes_left;
-    reader_.release_bytes(bytes_left);
+    reader_.release_reserved_memory(bytes_left);
     on_done_();
     return detail;
   }
 
-  [[nodiscard]] bool has_begun() const { return has_begun_; }
+  [[nodiscard]] bool has_started_fetching() const { return has_begun_; }
 
   // Returns the finished reads, in the order of the requested names.
-  std::vector<ConfigMapRead> take() {
+  std::vector<ConfigMapGetResult> take() {
     const std::lock_guard lock(mutex_);
     return std::exchange(reads_, {});
   }
@@ -87,7 +87,7 @@ class ConfigMapReader::Order {
   std::size_t held_bytes_ = 0;
   std::atomic<bool> has_begun_ = false;
   std::mutex mutex_;  // guards reads_
-  std::vector<ConfigMapRead> reads_;
+  std::vector<ConfigMapGetResult> reads_;
 };
 
 ConfigMapReader::ConfigMapReader(client::ClusterAccess access, std::chrono::milliseconds timeout,
@@ -117,10 +117,10 @@ auto ConfigMapReader::place(const Wanted& wanted, const std::function<void()>& o
 }
 
 policy::Fetched ConfigMapReader::collect(const Wanted& wanted, Order* order) {
-  std::vector<ConfigMapRead> reads;
+  std::vector<ConfigMapGetResult> reads;
   if (order != nullptr) reads = order->take();
-  const bool has_begun = order != nullptr && order->has_begun();
-  reads.resize(wanted.names.size(), {has_begun ? ReadResult::late : ReadResult::busy});
+  const bool has_started_fetching = order != nullptr && order->has_started_fetching();
+  reads.resize(wanted.names.size(), {has_started_fetching ? ReadResult::late : ReadResult::busy});
 
   policy::Fetched fetched{.may_read_config_maps = true};
   for (std::size_t index = 0; index < reads.size(); ++index) {
@@ -138,7 +138,7 @@ policy::Fetched ConfigMapReader::collect(const Wanted& wanted, Order* order) {
 void ConfigMapReader::run_worker(const std::stop_token& stop) {
   leave_signals_to_main_thread();
   ConfigMapClient client(access_);
-  while (const auto order = wait_for_order(stop)) {
+  while (const auto order = wait_for_queued_fetch(stop)) {
     try {
       log_failure(order->fill(client));
     } catch (const std::exception& error) {  // the review is answered at its deadline
@@ -149,7 +149,7 @@ void ConfigMapReader::run_worker(const std::stop_token& stop) {
 
 // Waits until a fetch is queued and `max_bytes_per_order` can be reserved for it, and returns that
 // fetch. Returns null once the reader is being destroyed.
-auto ConfigMapReader::wait_for_order(const std::stop_token& stop) -> std::shared_ptr<Order> {
+auto ConfigMapReader::wait_for_queued_fetch(const std::stop_token& stop) -> std::shared_ptr<Order> {
   std::unique_lock lock(mutex_);
   const auto can_begin = [this] {
     return !waiting_.empty() && held_bytes_ + max_bytes_per_order <= max_held_bytes;
@@ -164,7 +164,7 @@ auto ConfigMapReader::wait_for_order(const std::stop_token& stop) -> std::shared
   return nullptr;
 }
 
-void ConfigMapReader::release_bytes(std::size_t bytes) {
+void ConfigMapReader::release_reserved_memory(std::size_t bytes) {
   const std::lock_guard lock(mutex_);
   held_bytes_ -= bytes;
   if (!waiting_.empty()) order_can_start_.notify_all();

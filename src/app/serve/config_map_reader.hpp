@@ -58,8 +58,8 @@ class ConfigMapReader {
 
  private:
   void run_worker(const std::stop_token& stop);
-  [[nodiscard]] std::shared_ptr<Order> wait_for_order(const std::stop_token& stop);
-  void release_bytes(std::size_t bytes);
+  [[nodiscard]] std::shared_ptr<Order> wait_for_queued_fetch(const std::stop_token& stop);
+  void release_reserved_memory(std::size_t bytes);
   void log_failure(const std::string& detail);
 
   const client::ClusterAccess access_;

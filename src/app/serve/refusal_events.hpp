@@ -48,7 +48,7 @@ class RefusalEvents {
   WriteCounters& counters_;
   Log& log_;
   // Only the background thread uses the next three members.
-  EventPace pace_;
+  EventRateLimiter pace_;
   std::set<std::size_t> written_digests_;  // the rate limit bounds its size
   client::Deadline digests_expire_at_;
   std::mutex mutex_;  // guards waiting_ and next_log_time_

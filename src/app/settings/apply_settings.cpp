@@ -37,8 +37,9 @@ void warn_about_unused_settings(const CheckCommand& command, const SettingsSearc
   const auto used = find_upwards(range, settings_file_name);
   std::set<std::string> warnings;
   for (const std::string& path : command.files)
-    if (const auto nearest = find_upwards(search_range_from(deepest_common_directory({&path, 1})),
-                                          settings_file_name);
+    if (const auto nearest =
+            find_upwards(settings_directories_up_to_git_root(deepest_common_directory({&path, 1})),
+                         settings_file_name);
         nearest && nearest != used)
       warnings.insert(path_from_working_directory(*nearest) +
                       " is not used, because some paths are outside its directory");
@@ -130,8 +131,8 @@ Lines describe_settings_changes(const FoundSettings& before, const FoundSettings
 // Maps `file`, the settings file in --base, to the same location in the current tree. A file at the
 // root of the base's repository always maps to the root of the current repository, even if the base
 // lacks the directory that is being checked.
-fs::path map_to_current_tree(const fs::path& file, const SettingsSearchRange& base_range,
-                             const SettingsSearchRange& current_range) {
+fs::path map_base_path_to_current_tree(const fs::path& file, const SettingsSearchRange& base_range,
+                                       const SettingsSearchRange& current_range) {
   if (file.parent_path() == base_range.root && base_range.is_in_git() && current_range.is_in_git())
     return current_range.root / settings_file_name;
   return (current_range.start / file.lexically_relative(base_range.start)).lexically_normal();
@@ -153,15 +154,15 @@ void apply_base_settings(const SettingsSearchRange& base_range,
   }
   fs::path old_path;
   if (const FoundSettings& file = *before) {
-    old_path = map_to_current_tree(file->path, base_range, current_range);
+    old_path = map_base_path_to_current_tree(file->path, base_range, current_range);
     apply_fail_on_and_excludes(*file, old_path.parent_path(), command);
     command.settings.tempo_version_in_base = file->settings.tempo_version;
   }
   command.settings.changes = describe_settings_changes(*before, after, old_path);
 }
 
-Result<SettingsSearchRange> find_base_search_range(CheckCommand command,
-                                                   const OpenBase& open_base) {
+Result<SettingsSearchRange> find_settings_directories_in_base(CheckCommand command,
+                                                              const OpenBase& open_base) {
   const bool is_comparing = !command.base.empty();
   if (!is_comparing) command.base = command.settings.base;
   std::error_code ignored;
@@ -176,14 +177,15 @@ Result<SettingsSearchRange> find_base_search_range(CheckCommand command,
     tree = open_base(command);
   }
   if (!tree) return tl::unexpected(tree.error());
-  return search_range_in_base(top, command.base, tree->name_of(top, BaseTree::Side::today));
+  return settings_directories_in_base(top, command.base, tree->name_of(top, BaseTree::Side::today));
 }
 
 }  // namespace
 
 Result<void, Lines> apply_settings(CheckCommand& command, const OpenBase& open_base) {
   if (command.settings.is_ignored) return {};
-  const SettingsSearchRange range = search_range_from(deepest_common_directory(command.files));
+  const SettingsSearchRange range =
+      settings_directories_up_to_git_root(deepest_common_directory(command.files));
   warn_about_unused_settings(command, range);
   const auto settings_file = find_and_read_settings(range);
   if (!settings_file) return tl::unexpected(settings_file.error());
@@ -195,7 +197,7 @@ Result<void, Lines> apply_settings(CheckCommand& command, const OpenBase& open_b
     if (file) apply_fail_on_and_excludes(*file, file->path.parent_path(), command);
     return {};
   }
-  const auto base_range = find_base_search_range(command, open_base);
+  const auto base_range = find_settings_directories_in_base(command, open_base);
   if (!base_range) return tl::unexpected(Lines{base_range.error().message});
   apply_base_settings(*base_range, range, file, command);
   return {};

@@ -80,24 +80,26 @@ Result<void> store_tempo_version(const yaml::Node& value, Settings& settings) {
   return {};
 }
 
-enum class SettingShape : bool { string, string_or_list };
+enum class SettingValueType : bool { string, string_or_list };
 
 // Describes one settings key. Parsing, "did you mean" hints and the JSON Schema all use these rows.
-struct SettingRow {
+struct SettingDefinition {
   std::string_view key;
-  SettingShape shape;
+  SettingValueType shape;
   Result<void> (*store)(const yaml::Node& string, Settings& settings);
   std::string_view description;
 };
 
 constexpr std::array setting_rows = {
-    SettingRow{"policy", SettingShape::string, store_policy,
-               "A policy file in the repository, relative to this file, or preset:NAME"},
-    SettingRow{"exclude", SettingShape::string_or_list, store_exclude,
-               "Files and directories to skip; a pattern with a slash is relative to this file"},
-    SettingRow{"fail-on", SettingShape::string_or_list, store_fail_on, "What gives exit code 1"},
-    SettingRow{"tempo-version", SettingShape::string, store_tempo_version,
-               "The version of Tempo to check files for"},
+    SettingDefinition{"policy", SettingValueType::string, store_policy,
+                      "A policy file in the repository, relative to this file, or preset:NAME"},
+    SettingDefinition{
+        "exclude", SettingValueType::string_or_list, store_exclude,
+        "Files and directories to skip; a pattern with a slash is relative to this file"},
+    SettingDefinition{"fail-on", SettingValueType::string_or_list, store_fail_on,
+                      "What gives exit code 1"},
+    SettingDefinition{"tempo-version", SettingValueType::string, store_tempo_version,
+                      "The version of Tempo to check files for"},
 };
 
 bool has_no_value(const yaml::Node& node) {
@@ -107,11 +109,12 @@ bool has_no_value(const yaml::Node& node) {
   return scalar && std::holds_alternative<yaml::Null>(*scalar);
 }
 
-Result<void> store_string(const SettingRow& row, const yaml::Node& value, Settings& settings) {
+Result<void> validate_and_store_setting(const SettingDefinition& row, const yaml::Node& value,
+                                        Settings& settings) {
   const std::string key = in_quotes(row.key);
   if (value.kind() != yaml::NodeKind::scalar || has_no_value(value))
     return failure(key + " must be a string" +
-                   (row.shape == SettingShape::string ? "" : " or a list of strings"));
+                   (row.shape == SettingValueType::string ? "" : " or a list of strings"));
   if (value.text().empty() || value.text().size() > max_setting_bytes)
     return failure("a value of " + key + " must have 1 to " + counted(max_setting_bytes, "byte"));
   if (std::ranges::any_of(value.text(), [](unsigned char c) { return c < ' '; }))
@@ -129,27 +132,27 @@ struct SettingsReader {
     error.position = node.written_at();
   }
 
-  void read_value(const SettingRow& row, const yaml::Node& value) {
+  void read_value(const SettingDefinition& row, const yaml::Node& value) {
     const bool is_list =
-        row.shape == SettingShape::string_or_list && value.kind() == yaml::NodeKind::sequence;
+        row.shape == SettingValueType::string_or_list && value.kind() == yaml::NodeKind::sequence;
     if (is_list && value.size() > max_setting_items)
       return report_error(
           value, in_quotes(row.key) + " has more than " + counted(max_setting_items, "item"));
     for (std::size_t i = 0; i < (is_list ? value.size() : 1); ++i) {
       const yaml::Node item = is_list ? value.item(i) : value;
-      if (const auto stored = store_string(row, item, settings); !stored)
+      if (const auto stored = validate_and_store_setting(row, item, settings); !stored)
         report_error(item, stored.error().message);
     }
   }
 
   void read_mapping(const yaml::Node& root) {
     std::vector<std::string_view> keys;
-    for (const SettingRow& row : setting_rows) keys.push_back(row.key);
+    for (const SettingDefinition& row : setting_rows) keys.push_back(row.key);
     if (root.kind() != yaml::NodeKind::mapping)
       return report_error(root, "expected a mapping (its keys are " + joined(keys) + ')');
     for (std::size_t i = 0; i < root.size(); ++i) {
       const auto [key, value] = root.entry(i);
-      const auto* row = std::ranges::find(setting_rows, key.text(), &SettingRow::key);
+      const auto* row = std::ranges::find(setting_rows, key.text(), &SettingDefinition::key);
       if (row == setting_rows.end())
         report_error(key, "unknown key " + in_quotes(key.text()) + " (" +
                               suggest_valid_word(keys, key.text()) + ')');
@@ -197,11 +200,11 @@ std::string settings_schema() {
                                 {"title", settings_file_name},
                                 {"type", nlohmann::ordered_json::array({"object", "null"})},
                                 {"additionalProperties", false}};
-  for (const SettingRow& row : setting_rows) {
+  for (const SettingDefinition& row : setting_rows) {
     auto value = string_value_schema(row.key);
     value["description"] = row.description;
     value["type"].push_back("null");
-    if (row.shape == SettingShape::string_or_list) {
+    if (row.shape == SettingValueType::string_or_list) {
       value["type"].push_back("array");
       value["items"] = string_value_schema(row.key);
       value["maxItems"] = max_setting_items;

@@ -20,7 +20,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool has_entry(const fs::path& directory, const fs::path& name) {
+bool directory_has_entry(const fs::path& directory, const fs::path& name) {
   std::error_code ignored;
   return fs::exists(fs::symlink_status(directory / name, ignored));
 }
@@ -61,7 +61,7 @@ Result<PolicyText> read_policy_or_preset(const SettingsFile& file) {
 }  // namespace
 
 bool SettingsSearchRange::is_in_git() const {
-  return has_entry(root, ".git");
+  return directory_has_entry(root, ".git");
 }
 
 fs::path deepest_common_directory(std::span<const std::string> paths) {
@@ -73,16 +73,16 @@ fs::path deepest_common_directory(std::span<const std::string> paths) {
   return top;
 }
 
-SettingsSearchRange search_range_from(const fs::path& top) {
+SettingsSearchRange settings_directories_up_to_git_root(const fs::path& top) {
   const fs::path start = resolve_symlinks(top);
   return {start, find_git_root(start).value_or(start)};
 }
 
-SettingsSearchRange search_range_in_base(const fs::path& top, const fs::path& base,
-                                         const fs::path& relative_path) {
+SettingsSearchRange settings_directories_in_base(const fs::path& top, const fs::path& base,
+                                                 const fs::path& relative_path) {
   const fs::path base_directory = resolve_symlinks(absolute_directory(base));
   const fs::path start = absolute_directory(base_directory / relative_path);
-  const SettingsSearchRange current_range = search_range_from(top);
+  const SettingsSearchRange current_range = settings_directories_up_to_git_root(top);
   SettingsSearchRange range{start, start};
   if (!current_range.is_in_git()) return range;
   for (fs::path counterpart = current_range.start; range.root.has_relative_path();
@@ -100,7 +100,7 @@ SettingsSearchRange search_range_in_base(const fs::path& top, const fs::path& ba
 
 std::optional<fs::path> find_upwards(const SettingsSearchRange& range, const fs::path& name) {
   for (fs::path directory = range.start;; directory = directory.parent_path()) {
-    if (has_entry(directory, name)) return directory / name;
+    if (directory_has_entry(directory, name)) return directory / name;
     if (directory == range.root || !directory.has_relative_path()) return std::nullopt;
   }
 }

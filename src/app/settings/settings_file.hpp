@@ -26,16 +26,17 @@ struct SettingsSearchRange {
 
 // Returns the range from `top` up to the root of its Git repository. Outside a repository, the
 // range is only `top`.
-[[nodiscard]] SettingsSearchRange search_range_from(const std::filesystem::path& top);
+[[nodiscard]] SettingsSearchRange settings_directories_up_to_git_root(
+    const std::filesystem::path& top);
 
 // Returns the directories to search for settings in `base`, an older copy of the current tree. The
 // search starts at `base`/`relative_path`, the counterpart of the current directory `top`. It
 // continues above `base` only while the directory names match those in the current tree, so that it
 // never finds the current settings file. If `top` is outside Git, only the start directory is
 // searched.
-[[nodiscard]] SettingsSearchRange search_range_in_base(const std::filesystem::path& top,
-                                                       const std::filesystem::path& base,
-                                                       const std::filesystem::path& relative_path);
+[[nodiscard]] SettingsSearchRange settings_directories_in_base(
+    const std::filesystem::path& top, const std::filesystem::path& base,
+    const std::filesystem::path& relative_path);
 
 // Returns the nearest directory entry with this name, of any file type, or nullopt if there is
 // none.

@@ -79,7 +79,7 @@ void print_settings_beside(const CheckCommand& command) {
 void print_settings(const CheckCommand& command) {
   std::vector<std::string_view> words;
   for (const auto& [word, causes] : fail_on_words)
-    if (causes.is_never() ? command.fail_on.is_never() : command.fail_on.has_all(causes))
+    if (causes.is_never() ? command.fail_on.is_never() : command.fail_on.contains_all(causes))
       words.push_back(word);
   print_settings_beside(command);
   print_line("policy: " + command.policy.source);

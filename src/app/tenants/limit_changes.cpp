@@ -37,7 +37,7 @@ using TenantsLosingTraces = std::map<std::string, std::set<std::string>>;
 
 // Keeps only the findings about lost traces. If the command selects a tenant, keeps only those that
 // may affect that tenant.
-void keep_only_loss_findings(const TenantsCommand& command, CheckReport& report) {
+void keep_only_trace_loss_findings(const TenantsCommand& command, CheckReport& report) {
   const auto is_irrelevant = [&](const ReportedFinding& reported) {
     const auto& names = reported.tenants;
     const bool affects_tenant = command.tenant.empty() || names.empty() ||
@@ -86,7 +86,7 @@ class LimitChanges {
     std::set<std::string> names;
     for (const TenantLimits* limits : {before, after})
       for (const std::string& name : tenant_names_to_show(*limits, command_))
-        if (names.insert(name).second) add_tenant(*before, *after, name);
+        if (names.insert(name).second) add_changed_limits_of_tenant(*before, *after, name);
   }
 
   // Returns the changes, starting with those that delete traces.
@@ -124,7 +124,8 @@ class LimitChanges {
            (!has_own_entry && (names.contains("*") || names.contains("single-tenant")));
   }
 
-  void add_tenant(const TenantLimits& before, const TenantLimits& after, const std::string& name) {
+  void add_changed_limits_of_tenant(const TenantLimits& before, const TenantLimits& after,
+                                    const std::string& name) {
     for (const auto& [path, omitted] : after.omitted) {
       if (!before.omitted.contains(path)) continue;
       const check::Limit& old_limit = before.of(name, path);
@@ -134,7 +135,7 @@ class LimitChanges {
           path == retention_field || path == "compaction.compaction_disabled";
       const bool deletes = affects_retention && loses_traces(before, after, name);
       const std::string message =
-          name + ": " + check::title_of_field(path) + ' ' + old_limit.text + " \u2192 " +
+          name + ": " + check::column_title_for_field(path) + ' ' + old_limit.text + " \u2192 " +
           new_limit.text +
           (deletes && path == retention_field ? ", traces older than that are deleted" : "");
       changes_.push_back({{"tenant", name},
@@ -152,7 +153,7 @@ class LimitChanges {
   std::vector<OrderedJson> changes_;
 };
 
-std::vector<OrderedJson> losses_as_json(const CheckReport& report) {
+std::vector<OrderedJson> trace_losses_as_json(const CheckReport& report) {
   std::vector<OrderedJson> losses;
   for (const CheckResult& result : report.results)
     for (const ReportedFinding& reported : result.findings) {
@@ -178,7 +179,7 @@ OrderedJson access_changes_as_json(const check::Comparison& comparison) {
 
 // Returns the installations whose findings about lost traces list every affected tenant by name. A
 // finding lists at most `max_tenants_in_loss` tenants.
-std::set<std::string> installations_with_fully_listed_losses(
+std::set<std::string> installations_whose_losses_name_all_tenants(
     const std::vector<OrderedJson>& losses) {
   std::set<std::string> locations;
   for (const OrderedJson& loss : losses) locations.insert(loss.value("installation", ""));
@@ -190,16 +191,18 @@ std::set<std::string> installations_with_fully_listed_losses(
 
 // Prints the findings about lost traces, and then the changed limits. A change of retention is
 // omitted if one of those findings already describes it.
-void print_as_list(const std::vector<OrderedJson>& losses, const std::vector<OrderedJson>& changes,
-                   bool always_show_location, const TenantsCommand& command) {
-  const std::set<std::string> fully_listed = installations_with_fully_listed_losses(losses);
+void print_losses_and_changes(const std::vector<OrderedJson>& losses,
+                              const std::vector<OrderedJson>& changes, bool always_show_location,
+                              const TenantsCommand& command) {
+  const std::set<std::string> fully_listed = installations_whose_losses_name_all_tenants(losses);
   for (const OrderedJson& loss : losses) {
     const std::string location = loss.value("installation", "");
     const bool shows_location = always_show_location || loss["tenants"].empty();
-    print_item("- ",
-               loss.value("message", "") + (shows_location ? " (" + location + ')' : "") + " [" +
-                   loss.value("code", "") + ']',
-               command);
+    print_text_or_markdown_line("- ",
+                                loss.value("message", "") +
+                                    (shows_location ? " (" + location + ')' : "") + " [" +
+                                    loss.value("code", "") + ']',
+                                command);
   }
   for (const OrderedJson& change : changes) {
     const std::string location = change.value("installation", "");
@@ -207,8 +210,8 @@ void print_as_list(const std::vector<OrderedJson>& losses, const std::vector<Ord
         fully_listed.contains(location))
       continue;
     const bool shows_location = always_show_location || !change.contains("tenant");
-    print_item("- ", change.value("message", "") + (shows_location ? " (" + location + ')' : ""),
-               command);
+    print_text_or_markdown_line(
+        "- ", change.value("message", "") + (shows_location ? " (" + location + ')' : ""), command);
   }
   if (losses.empty() && changes.empty()) print_line("no known limit changes");
 }
@@ -222,7 +225,7 @@ int print_limit_changes(const policy::Policy& policy, const check::State& before
       check::compare(policy, command.options, before, after, pairs, check::Errors::hidden);
   print_notes(comparison.notes);
   CheckReport& report = comparison.report;
-  keep_only_loss_findings(command, report);
+  keep_only_trace_loss_findings(command, report);
   redact_urls(report);
 
   const auto old_limits = check::tenant_limits(policy, command.options.tempo, before.installed);
@@ -239,7 +242,7 @@ int print_limit_changes(const policy::Policy& policy, const check::State& before
     collector.add(limits_of(pair.before, before, old_limits),
                   limits_of(pair.after, after, new_limits));
 
-  const std::vector<OrderedJson> losses = losses_as_json(report);
+  const std::vector<OrderedJson> losses = trace_losses_as_json(report);
   const std::vector<OrderedJson> changes = std::move(collector).take();
   const OrderedJson access = access_changes_as_json(comparison);
   if (command.format == ReportFormat::json) {
@@ -247,12 +250,12 @@ int print_limit_changes(const policy::Policy& policy, const check::State& before
     document.update(access);
     print_document(with_settings(json_part(document, 0) + '\n', command));
   } else {
-    print_as_list(losses, changes, new_limits.size() > 1, command);
+    print_losses_and_changes(losses, changes, new_limits.size() > 1, command);
     for (const OrderedJson& list : access)
       for (const OrderedJson& item : list) {
         const std::string location =
             new_limits.size() > 1 ? " (" + item.value("declaration", "") + ')' : "";
-        print_item("- ", item.value("message", "") + location, command);
+        print_text_or_markdown_line("- ", item.value("message", "") + location, command);
       }
   }
   return exit_code(summarize(report), command.fail_on);

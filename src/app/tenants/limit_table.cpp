@@ -126,7 +126,7 @@ std::string limit_cell(const Limit& limit) {
              : limit.text + std::string(not_inherited) + limit.uninherited_default + ')';
 }
 
-std::string tokens_cell(const TenantLimits& limits, const std::string& name) {
+std::string format_access_tokens_cell(const TenantLimits& limits, const std::string& name) {
   if (!limits.tokens.contains(name)) return name == "*" ? "none" : "not declared";
   Lines texts;
   for (const auto& token : limits.tokens.at(name))
@@ -142,11 +142,12 @@ void print_note_if_tenant_unlisted(const TenantLimits& limits, const TenantsComm
   const Lines names = tenant_names_to_show(limits, {});
   const auto suggestion =
       nearest_name(command.tenant, std::vector<std::string_view>(names.begin(), names.end()));
-  print_item("- ",
-             "note: " + in_quotes(command.tenant) +
-                 " is not listed, so it gets what all other tenants get" +
-                 (suggestion ? "; did you mean " + in_quotes(*suggestion) + '?' : ""),
-             command);
+  print_text_or_markdown_line(
+      "- ",
+      "note: " + in_quotes(command.tenant) +
+          " is not listed, so it gets what all other tenants get" +
+          (suggestion ? "; did you mean " + in_quotes(*suggestion) + '?' : ""),
+      command);
 }
 
 // Omits the line number for an object in a cluster, because the user has no file to look it up in.
@@ -156,23 +157,24 @@ std::string format_location(const Place& place, const TenantsCommand& command) {
 
 void print_tables(const TenantLimits& limits, const TenantsCommand& command) {
   const std::string location = format_location(limits.installation.place, command);
-  print_item("### ",
-             command.reads_cluster ? "The Tempo that includes " + location
-                                   : location + ' ' + limits.installation.name,
-             command);
+  print_text_or_markdown_line("### ",
+                              command.reads_cluster ? "The Tempo that includes " + location
+                                                    : location + ' ' + limits.installation.name,
+                              command);
   for (const std::string& note : installation_notes(limits))
-    print_item("- ", "note: " + note, command);
+    print_text_or_markdown_line("- ", "note: " + note, command);
   print_note_if_tenant_unlisted(limits, command);
   std::vector<Lines> rows = {{"tenant"}}, fields = {{"field", "value", "from", "place"}};
-  for (const check::MainLimit& column : check::main_limits) rows[0].emplace_back(column.title);
+  for (const check::MainTenantLimit& column : check::main_limits)
+    rows[0].emplace_back(column.title);
   if (limits.is_rate_per_distributor())
     *std::ranges::find(rows[0], "rate") += " for each distributor";
   if (!limits.tokens.empty()) rows[0].emplace_back("tokens");
   for (const std::string& name : tenant_names_to_show(limits, command)) {
     Lines& cells = rows.emplace_back(Lines{name});
-    for (const check::MainLimit& column : check::main_limits)
+    for (const check::MainTenantLimit& column : check::main_limits)
       cells.push_back(limit_cell(limits.of(name, column.path)));
-    if (!limits.tokens.empty()) cells.push_back(tokens_cell(limits, name));
+    if (!limits.tokens.empty()) cells.push_back(format_access_tokens_cell(limits, name));
   }
   print_rows(rows, command);
   if (command.tenant.empty()) return;
@@ -195,8 +197,8 @@ Lines tenant_names_to_show(const TenantLimits& limits, const TenantsCommand& com
   return command.tenant.empty() ? names : Lines{command.tenant};
 }
 
-void print_item(const char* markdown_prefix, const std::string& text,
-                const TenantsCommand& command) {
+void print_text_or_markdown_line(const char* markdown_prefix, const std::string& text,
+                                 const TenantsCommand& command) {
   print_line(command.format == ReportFormat::markdown ? markdown_prefix + markdown_text(text)
                                                       : text);
 }

@@ -14,8 +14,8 @@ namespace tempo_admission::app {
                                                             const TenantsCommand& command);
 
 // Prints one line. In Markdown, the line is escaped and starts with `markdown_prefix`.
-void print_item(const char* markdown_prefix, const std::string& text,
-                const TenantsCommand& command);
+void print_text_or_markdown_line(const char* markdown_prefix, const std::string& text,
+                                 const TenantsCommand& command);
 
 void print_limits(const std::vector<check::TenantLimits>& installations,
                   const TenantsCommand& command);

@@ -36,18 +36,19 @@ Result<check::State, Lines> read_cluster(const TenantsCommand& command, const Re
   ScanCommand scan = command.scan;
   static_cast<ReportCommand&>(scan) = command;
   scan.options.include_installation_parts = true;
-  const auto kubectl = prepare_cluster_access(scan.cluster, CurrentContext::used, scan.timeout);
+  const auto kubectl =
+      prepare_cluster_access(scan.cluster, CurrentContextFallback::used, scan.timeout);
   auto api = kubectl ? client::ApiServer::open(scan.cluster) : tl::unexpected(kubectl.error());
   if (!api) return tl::unexpected(Lines{api.error().message});
   auto scanned = scan_cluster(*api, scan, policy);
   if (!scanned.failures.empty()) return tl::unexpected(std::move(scanned.failures));
-  return check::State{
-      check::join_parts(policy.policy, command.options.tempo, std::move(scanned.parts))};
+  return check::State{check::merge_partial_installations(policy.policy, command.options.tempo,
+                                                         std::move(scanned.parts))};
 }
 
 Result<check::State, Lines> read_files(const CheckCommand& command, const policy::Policy& policy) {
   const Inputs inputs = find_inputs(command, 1);
-  ReadState read = read_state(policy, command.options, inputs, 1);
+  LoadedInstallations read = read_state(policy, command.options, inputs, 1);
   print_warnings(read.warnings);
   read.failures.insert(read.failures.begin(), inputs.failures.begin(), inputs.failures.end());
   if (!read.failures.empty()) return tl::unexpected(std::move(read.failures));
@@ -75,7 +76,7 @@ BaseTree open_base_tree(CheckCommand& command) {
   };
   if (std::ranges::any_of(command.files, is_in_base))
     if (auto tree = BaseTree::open(command)) return *std::move(tree);
-  return BaseTree::open_for_first_path(command);
+  return BaseTree::open_as_copy_of_first_path(command);
 }
 
 // Prints which repository settings are in use, except in JSON output, which has a member for them.
@@ -85,7 +86,7 @@ void print_settings_header(const TenantsCommand& command) {
 
 // Applies the repository's settings file to the command. Of the file's `fail-on` values, only
 // `loss` applies to `tenants`. The others are intended for `check`.
-Result<void, Lines> apply_settings_to_tenants(TenantsCommand& command) {
+Result<void, Lines> apply_repository_settings(TenantsCommand& command) {
   if (command.reads_cluster) return {};
   auto applied = apply_settings(command, open_base_tree);
   if (!command.settings.given.fail_on)
@@ -121,7 +122,7 @@ int compare_with_base(TenantsCommand command, const policy::Policy& policy) {
 }  // namespace
 
 int run(TenantsCommand command) {
-  if (const auto applied = apply_settings_to_tenants(command); !applied)
+  if (const auto applied = apply_repository_settings(command); !applied)
     return report_failure(applied.error());
   if (const auto token_saved = keep_piped_token(command.scan.cluster.token_file); !token_saved)
     return report_failure(token_saved.error());

@@ -29,10 +29,10 @@ class CoverageSearch {
 
   void search(std::span<const PolicyPart* const> parts, std::vector<const FinishedTest*> tests) {
     if (parts.empty() || tests.empty()) return;
-    const policy::Policy weakened = without_parts(tested_, parts);
+    const policy::Policy weakened = copy_policy_without_parts(tested_, parts);
     if (parts.size() == 1) {
       const auto notices_part_removal = [&](const FinishedTest* run) {
-        return notices_removal(*run, *parts.front(), weakened);
+        return test_detects_removal(*run, *parts.front(), weakened);
       };
       if (std::ranges::any_of(tests, notices_part_removal)) exercised_.insert(parts.front());
       return;
@@ -49,8 +49,8 @@ class CoverageSearch {
   }
 
  private:
-  [[nodiscard]] bool notices_removal(const FinishedTest& run, const PolicyPart& part,
-                                     const policy::Policy& weakened) const {
+  [[nodiscard]] bool test_detects_removal(const FinishedTest& run, const PolicyPart& part,
+                                          const policy::Policy& weakened) const {
     const auto outcome = admission::run_test(weakened, run.test, now_);
     if (!outcome || !part.can_fail_test) return outcome != run.outcome;
     return unmet_expectations(run.test, *outcome, ready_) !=
@@ -65,9 +65,10 @@ class CoverageSearch {
 
 }  // namespace
 
-Lines unexercised_parts(const policy::Policy& tested, const ReadyPolicy& ready,
-                        const std::vector<FinishedTest>& tests, std::chrono::sys_seconds now) {
-  const std::vector<PolicyPart> parts = list_policy_parts(tested, ready.extends, now);
+Lines list_untested_policy_parts(const policy::Policy& tested, const ReadyPolicy& ready,
+                                 const std::vector<FinishedTest>& tests,
+                                 std::chrono::sys_seconds now) {
+  const std::vector<PolicyPart> parts = list_removable_policy_parts(tested, ready.extends, now);
   std::vector<const FinishedTest*> runs;
   runs.reserve(tests.size());
   for (const FinishedTest& run : tests) runs.push_back(&run);

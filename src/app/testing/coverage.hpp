@@ -18,8 +18,9 @@ struct FinishedTest {
 
 // Returns the names of the policy's elements, such as rules and limits, that could be removed
 // without any test noticing. `tested` is `ready.policy` with the webhook's --mode applied.
-[[nodiscard]] Lines unexercised_parts(const policy::Policy& tested, const ReadyPolicy& ready,
-                                      const std::vector<FinishedTest>& tests,
-                                      std::chrono::sys_seconds now);
+[[nodiscard]] Lines list_untested_policy_parts(const policy::Policy& tested,
+                                               const ReadyPolicy& ready,
+                                               const std::vector<FinishedTest>& tests,
+                                               std::chrono::sys_seconds now);
 
 }  // namespace tempo_admission::app

@@ -38,7 +38,7 @@ class TestSuite {
     auto test_file = read_test_file(file);
     if (!test_file) return tl::unexpected(test_file.error());
     if (test_file->mode)
-      require_mode(*test_file->mode, location_prefix(file, test_file->mode_position));
+      expect_webhook_mode(*test_file->mode, location_prefix(file, test_file->mode_position));
     for (policy::PolicyTest& test : test_file->tests) {
       const bool ignores_config_maps = test.config_maps && !reads_config_maps_.value_or(true);
       if (ignores_config_maps) test.config_maps.reset();
@@ -59,8 +59,8 @@ class TestSuite {
     return {};
   }
 
-  [[nodiscard]] Lines unexercised() const {
-    return unexercised_parts(policy_, ready_, runs_, now_);
+  [[nodiscard]] Lines untested_policy_parts() const {
+    return list_untested_policy_parts(policy_, ready_, runs_, now_);
   }
 
   [[nodiscard]] std::size_t passed() const { return passed_; }
@@ -73,7 +73,7 @@ class TestSuite {
 
   // Records a test failure unless the webhook's mode is `expected_mode`. A plain policy file does
   // not set that mode, and counts as `enforce`.
-  void require_mode(policy::Mode expected_mode, const std::string& location) {
+  void expect_webhook_mode(policy::Mode expected_mode, const std::string& location) {
     const auto mode = webhook_mode(chosen_policy_, ready_);
     const std::string actual(!mode && ready_.chart
                                  ? "no mode in the values"
@@ -126,13 +126,16 @@ int run(const PolicyTestCommand& command) {
   for (const std::string& file : command.files)
     if (const auto run_result = suite.run_file(file); !run_result)
       return report_failure(run_result.error());
-  const Lines unexercised = suite.unexercised();
-  for (const std::string& part : unexercised) print_line("not exercised: " + part);
-  print_line(
-      std::to_string(suite.passed()) + " passed, " + std::to_string(suite.failed()) + " failed" +
-      (unexercised.empty() ? "" : ", " + std::to_string(unexercised.size()) + " not exercised"));
-  return suite.failed() > 0 || (command.requires_coverage && !unexercised.empty()) ? exit_findings
-                                                                                   : exit_ok;
+  const Lines untested_policy_parts = suite.untested_policy_parts();
+  for (const std::string& part : untested_policy_parts) print_line("not exercised: " + part);
+  print_line(std::to_string(suite.passed()) + " passed, " + std::to_string(suite.failed()) +
+             " failed" +
+             (untested_policy_parts.empty()
+                  ? ""
+                  : ", " + std::to_string(untested_policy_parts.size()) + " not exercised"));
+  return suite.failed() > 0 || (command.requires_coverage && !untested_policy_parts.empty())
+             ? exit_findings
+             : exit_ok;
 }
 
 int run(const TestsSchemaCommand& /*command*/) {

@@ -24,7 +24,7 @@ constexpr std::size_t test_file_limit_bytes = 4U << 20;
 
 // Checks that all values of the mapping `key` are strings. The API server rejects other objects
 // before any webhook sees them, so testing them would prove nothing.
-Result<void> require_strings(const yaml::Value& parent, const std::string& key) {
+Result<void> require_string_values(const yaml::Value& parent, const std::string& key) {
   const yaml::Value* map = find_member(parent, key);
   if (map == nullptr) return {};
   for (const yaml::Member& entry : map->members)
@@ -42,8 +42,8 @@ Result<policy::TestObject> parse_test_object(const yaml::Node& node) {
       metadata->members.empty())
     return failure("expected an object with apiVersion, kind and metadata");
   for (const auto& checked :
-       {require_strings(*metadata, "labels"), require_strings(*metadata, "annotations"),
-        require_strings(*object, "data")})
+       {require_string_values(*metadata, "labels"), require_string_values(*metadata, "annotations"),
+        require_string_values(*object, "data")})
     if (!checked) return tl::unexpected(checked.error());
   return policy::TestObject{kind, check::json_text(*object)};
 }

@@ -33,8 +33,8 @@ std::string config_map_with_contents(const TextSource& source, const policy::Tex
 // Makes up the old ConfigMap for an installation that gets its first overrides file, so that there
 // is something to compare with. It is the new ConfigMap with that file emptied, because Tempo
 // treats an empty file like none. Returns nullopt if the old installation is only partly known.
-std::optional<TextSource> empty_overrides_source(const ResolvedInstallation& before,
-                                                 const ResolvedInstallation* after) {
+std::optional<TextSource> make_empty_overrides_baseline(const ResolvedInstallation& before,
+                                                        const ResolvedInstallation* after) {
   constexpr auto format = policy::TextFormat::overrides;
   const policy::Setup& setup = before.setup;
   const TextSource* new_source = find_config_map_source(after, format);
@@ -69,8 +69,9 @@ std::optional<std::string> updated_config_map_json(const TextSource& stored,
 // Returns what the webhook would know about Tempo during this update. It fetches the second file
 // (tempo.yaml for an update of the overrides, and vice versa), but does not see the flags. Several
 // candidates for that file are only guesses at a chart's output, so all of them are dropped.
-policy::Setup setup_for_update(const policy::Setup& full_setup, policy::TextFormat updated_format,
-                               const policy::Holder& holder) {
+policy::Setup setup_visible_to_webhook(const policy::Setup& full_setup,
+                                       policy::TextFormat updated_format,
+                                       const policy::Holder& holder) {
   policy::Setup setup{.image_tag = full_setup.image_tag, .gaps = full_setup.gaps};
   for (const policy::Text& text : full_setup.texts)
     if (text.format != updated_format && text.is_whole) setup.texts.push_back(text);
@@ -95,7 +96,7 @@ policy::Decision decide_update(const policy::Policy& policy, const CheckOptions&
                                const ResolvedInstallation* after, policy::TextFormat format) {
   const TextSource* stored = find_config_map_source(&before, format);
   const auto emptied = stored == nullptr && format == policy::TextFormat::overrides
-                           ? empty_overrides_source(before, after)
+                           ? make_empty_overrides_baseline(before, after)
                            : std::nullopt;
   if (emptied) stored = &*emptied;
   if (stored == nullptr) return {};
@@ -112,7 +113,7 @@ policy::Decision decide_update(const policy::Policy& policy, const CheckOptions&
       namespace_name.empty() ? old_object.namespace_name() : std::string_view(namespace_name),
       old_object, object);
   const policy::Setup setup =
-      setup_for_update((after != nullptr ? *after : before).setup, format, stored->holder);
+      setup_visible_to_webhook((after != nullptr ? *after : before).setup, format, stored->holder);
   return decide(policy, {.request = request,
                          .now = options.now,
                          .setup = setup,

@@ -44,8 +44,8 @@ namespace {
 
 using policy::TextFormat;
 
-CheckResult make_installation_result(const ResolvedInstallation& resolved,
-                                     const CheckOptions& options) {
+CheckResult make_empty_result_for_installation(const ResolvedInstallation& resolved,
+                                               const CheckOptions& options) {
   const discovery::Installation& installation = resolved.installation;
   const std::string namespace_name = resolved.namespace_name();
   CheckResult result;
@@ -62,8 +62,8 @@ CheckResult make_installation_result(const ResolvedInstallation& resolved,
 // Returns the namespace for which the user must confirm a loss of traces, or "" if a confirmation
 // for any namespace will do. "default" counts as unknown, because Helm uses it for every release
 // that has no namespace.
-std::string namespace_for_confirmations(const ResolvedInstallation& resolved,
-                                        const CheckOptions& options) {
+std::string namespace_for_confirming_trace_loss(const ResolvedInstallation& resolved,
+                                                const CheckOptions& options) {
   std::string namespace_name = resolved.namespace_name();
   if (!namespace_name.empty() && namespace_name != "default") return namespace_name;
   return options.has_explicit_namespace() ? options.namespace_name : "";
@@ -77,13 +77,13 @@ bool changes_namespace(const InstallationPair& pair) {
 
 // Returns true if the files were derived from Helm values with our model of the chart, and not
 // rendered by Helm.
-bool is_derived_from_values(const ResolvedInstallation& resolved) {
+bool are_files_predicted_from_helm_values(const ResolvedInstallation& resolved) {
   return resolved.installation.release && !resolved.installation.is_rendered;
 }
 
 // Returns true if the two chart versions differ at most in the patch number. No published patch
 // release of Tempo's charts has changed a retention, a bucket or multitenancy.
-bool is_same_minor(const helm::ChartVersion& before, const helm::ChartVersion& after) {
+bool is_same_minor_version(const helm::ChartVersion& before, const helm::ChartVersion& after) {
   const auto minor_of = [](const helm::ChartVersion& chart) {
     const std::string label = helm::label_of(chart).value_or("");
     return label.ends_with(helm::or_later) ? ""
@@ -94,7 +94,7 @@ bool is_same_minor(const helm::ChartVersion& before, const helm::ChartVersion& a
 
 // Keeps a chart's patch release from counting as a change. If only one of the two setups has the
 // `Gap` for "this chart release is too new to be known", that gap is removed.
-void ignore_patch_release_gaps(policy::Setup& before, policy::Setup& after) {
+void ignore_unknown_chart_patch_release(policy::Setup& before, policy::Setup& after) {
   const auto has_chart_gap = [](const policy::Setup& setup) {
     return std::ranges::any_of(setup.gaps, &Gap::is_from_newer_chart);
   };
@@ -132,7 +132,7 @@ bool add_result_if_not_empty(CheckResult result, CheckReport& report) {
 
 // Returns true for a finding that only a comparison of the old and new files can produce. All other
 // findings are already reported by the ordinary check of the new files.
-bool needs_both_states(const policy::Finding& finding) {
+bool is_only_found_by_comparison(const policy::Finding& finding) {
   return catalog_row(finding.what).is_about_update ||
          finding.evidence.has(policy::Evidence::inherited);
 }
@@ -140,8 +140,9 @@ bool needs_both_states(const policy::Finding& finding) {
 // Reports tenants that lose traces although the new tempo.yaml is broken. A broken tempo.yaml does
 // not tell which overrides file Tempo reads, so the usual comparison finds nothing. If both files
 // share a ConfigMap, the webhook's decision on its `update` still shows the losses.
-void add_losses_despite_broken_config(const InstallationPair& pair, const policy::Decision& update,
-                                      CheckResult& result) {
+void report_trace_losses_despite_broken_config(const InstallationPair& pair,
+                                               const policy::Decision& update,
+                                               CheckResult& result) {
   const bool has_findings = !result.findings.empty() || !result.suppressed.empty();
   if (has_findings || pair.after == nullptr || update.tempo_accepts != false ||
       has_secret(*pair.after) ||
@@ -154,7 +155,8 @@ void add_losses_despite_broken_config(const InstallationPair& pair, const policy
 
 // Removes the advice on how to confirm a loss of traces if the update also violates the policy's
 // bound on retention, because confirming cannot override that bound. The webhook does the same.
-void withhold_futile_confirmations(const policy::Decision& update, CheckResult& result) {
+void drop_confirmation_hints_if_retention_denied(const policy::Decision& update,
+                                                 CheckResult& result) {
   if (std::ranges::none_of(update.findings, policy::denies_for_retention)) return;
   for (ReportedFinding& reported : result.findings)
     reported.finding.confirmation = reported.finding.owners_entry = std::string();
@@ -167,13 +169,14 @@ class InstallationComparer {
 
   // Reports the traces that the change would lose. `before` is the setup of `pair.before`, with its
   // version filled in.
-  void add_losses(const InstallationPair& pair, policy::Setup before,
-                  const std::set<std::string, std::less<>>& onboarded, CheckResult& result) {
+  void report_trace_losses(const InstallationPair& pair, policy::Setup before,
+                           const std::set<std::string, std::less<>>& onboarded,
+                           CheckResult& result) {
     const ResolvedInstallation& resolved = *pair.after;
-    policy::Setup after = setup_with_version(policy_, options_.tempo, resolved);
-    if (is_same_minor(pair.before->installation.chart, resolved.installation.chart))
-      ignore_patch_release_gaps(before, after);
-    const std::string namespace_name = namespace_for_confirmations(resolved, options_);
+    policy::Setup after = setup_with_chosen_tempo_version(policy_, options_.tempo, resolved);
+    if (is_same_minor_version(pair.before->installation.chart, resolved.installation.chart))
+      ignore_unknown_chart_patch_release(before, after);
+    const std::string namespace_name = namespace_for_confirming_trace_loss(resolved, options_);
     const policy::Change change{.before = before,
                                 .after = after,
                                 .namespace_name = namespace_name,
@@ -193,52 +196,55 @@ class InstallationComparer {
             loss.finding.what.message);
         continue;
       }
-      add_loss(std::move(loss), resolved, after, result);
+      report_trace_loss(std::move(loss), resolved, after, result);
     }
   }
 
-  void report_shared_stores(const State& before, const std::vector<InstallationPair>& pairs,
-                            CheckReport& report) {
-    const StoreUsers old_users(policy_, options_, before.installed.tempos);
+  void report_trace_losses_in_shared_storage(const State& before,
+                                             const std::vector<InstallationPair>& pairs,
+                                             CheckReport& report) {
+    const TraceStoreUserIndex old_users(policy_, options_, before.installed.tempos);
     for (const InstallationPair& pair : pairs) {
       if (pair.after == nullptr ||
           (pair.before != nullptr && pair.before->setup == pair.after->setup))
         continue;
-      CheckResult result = make_installation_result(*pair.after, options_);
-      add_losses_of_others(pair, old_users, result);
+      CheckResult result = make_empty_result_for_installation(*pair.after, options_);
+      report_traces_deleted_from_other_installations(pair, old_users, result);
       add_result_if_not_empty(std::move(result), report);
     }
   }
 
   // Reports the traces that other installations lose because `pair.after` starts to delete old
-  // traces from a store that they use too. If it already did so before the change, add_losses()
-  // reports the effects instead.
-  void add_losses_of_others(const InstallationPair& pair, const StoreUsers& old_users,
-                            CheckResult& result) {
-    const auto new_user = resolve_store_user(policy_, options_, *pair.after);
+  // traces from a store that they use too. If it already did so before the change,
+  // report_trace_losses() reports the effects instead.
+  void report_traces_deleted_from_other_installations(const InstallationPair& pair,
+                                                      const TraceStoreUserIndex& old_users,
+                                                      CheckResult& result) {
+    const auto new_user = resolve_trace_store_user(policy_, options_, *pair.after);
     const auto old_user =
-        pair.before ? resolve_store_user(policy_, options_, *pair.before) : std::nullopt;
+        pair.before ? resolve_trace_store_user(policy_, options_, *pair.before) : std::nullopt;
     if (!new_user || (old_user && old_user->store.deletes_old_traces &&
                       old_user->store.address == new_user->store.address))
       return;
-    const std::string namespace_name = namespace_for_confirmations(*pair.after, options_);
-    for (const StoreUser* other : old_users.users_endangered_by(*new_user)) {
+    const std::string namespace_name = namespace_for_confirming_trace_loss(*pair.after, options_);
+    for (const TraceStoreUser* other : old_users.find_users_losing_traces_to(*new_user)) {
       if (other->tempo == pair.before) continue;
       const policy::Change change{other->setup, new_user->setup, namespace_name,
                                   pair.after->writer(), options_.now};
       for (policy::Loss& loss : find_shared_storage_losses(policy_, change, other->name()))
-        add_loss(std::move(loss), *pair.after, new_user->setup, result);
+        report_trace_loss(std::move(loss), *pair.after, new_user->setup, result);
     }
   }
 
   // Reports the findings about the update of the file of type `format` that a check of the new file
   // alone cannot produce.
-  void report_refused_changes(const InstallationPair& pair, TextFormat format,
-                              CheckResult& result) {
+  void report_update_rule_violations(const InstallationPair& pair, TextFormat format,
+                                     CheckResult& result) {
     policy::Decision decision = decide_update(policy_, options_, *pair.before, pair.after, format);
-    record_refusals(pair, format, decision);
-    if (pair.after != nullptr) record_improvements(pair.after->installation.place.text(), decision);
-    withhold_futile_confirmations(decision, result);
+    record_webhook_refusals(pair, format, decision);
+    if (pair.after != nullptr)
+      record_errors_tolerated_as_improvements(pair.after->installation.place.text(), decision);
+    drop_confirmation_hints_if_retention_denied(decision, result);
     const ResolvedInstallation& resolved = pair.after != nullptr ? *pair.after : *pair.before;
     const policy::Text* text = pair.after != nullptr ? resolved.setup.text(format) : nullptr;
     const auto locate = [&](policy::Finding& finding) {
@@ -246,10 +252,10 @@ class InstallationComparer {
       return locate_finding(std::move(finding), resolved, text);
     };
     for (policy::Finding& finding : decision.findings)
-      if (needs_both_states(finding) || is_error_only_in_update(finding.what))
+      if (is_only_found_by_comparison(finding) || is_error_only_in_update(finding.what))
         result.findings.push_back(locate(finding));
     for (auto& [finding, reason] : decision.suppressed) {
-      if (!needs_both_states(finding)) continue;
+      if (!is_only_found_by_comparison(finding)) continue;
       result.suppressed.push_back({locate(finding), reason});
       ++result.suppressed_count;
     }
@@ -263,8 +269,8 @@ class InstallationComparer {
 
   // Records the errors for which the webhook would refuse the update. Files outside a ConfigMap are
   // skipped, because they never reach the webhook.
-  void record_refusals(const InstallationPair& pair, TextFormat format,
-                       const policy::Decision& update) {
+  void record_webhook_refusals(const InstallationPair& pair, TextFormat format,
+                               const policy::Decision& update) {
     const TextSource* source = find_config_map_source(pair.after, format);
     if (source == nullptr || source->holder.is == policy::Holder::Is::file) return;
     for (const policy::Finding& finding : update.findings)
@@ -275,7 +281,8 @@ class InstallationComparer {
 
   // Records the errors that the webhook tolerates because the update only improves the tenant that
   // has them. An error is left out if another rule still reports it as an error.
-  void record_improvements(const std::string& installation, const policy::Decision& update) {
+  void record_errors_tolerated_as_improvements(const std::string& installation,
+                                               const policy::Decision& update) {
     for (const policy::Finding& finding : update.findings)
       if (finding.excuse == policy::Excuse::improvement)
         improvements_[{finding.what.code, finding.what.tenant_name}].insert(installation);
@@ -287,24 +294,24 @@ class InstallationComparer {
     }
   }
 
-  [[nodiscard]] PlacesByError take_improvements() { return std::move(improvements_); }
-  [[nodiscard]] PlacesByError take_refusals() { return std::move(refusals_); }
+  [[nodiscard]] PlacesByError take_tolerated_errors() { return std::move(improvements_); }
+  [[nodiscard]] PlacesByError take_webhook_refusals() { return std::move(refusals_); }
   [[nodiscard]] std::vector<std::string> take_notes() { return std::move(notes_); }
 
   void report_possible_loss(std::string message, std::string hint, CheckResult& result) const {
-    const auto loss = policy::make_uncertain_loss(policy_, result.namespace_name, options_.now,
-                                                  std::move(message), std::move(hint));
+    const auto loss = policy::make_possible_loss_finding(
+        policy_, result.namespace_name, options_.now, std::move(message), std::move(hint));
     if (loss) collector_.add({loss->finding}, result, loss->handling);
   }
 
   // Warns about an upgrade to a chart version whose templates are unknown. Chart upgrades have
   // shortened the retention in the past, even with unchanged values.
-  void report_unknown_chart(const helm::ChartVersion& before, const helm::ChartVersion& after,
-                            CheckResult& result) const {
+  void report_upgrade_to_unknown_chart(const helm::ChartVersion& before,
+                                       const helm::ChartVersion& after, CheckResult& result) const {
     const auto label = helm::label_of(after);
     const bool has_findings = !result.findings.empty() || !result.suppressed.empty();
     if (has_findings || !label || label == helm::label_of(before) || helm::is_recorded(after) ||
-        is_same_minor(before, after))
+        is_same_minor_version(before, after))
       return;
     report_possible_loss(
         "the chart changes to " + after.name + ' ' + after.version +
@@ -314,39 +321,42 @@ class InstallationComparer {
         result);
   }
 
-  void report_fewer_live_stores(const InstallationPair& pair, CheckResult& result) const {
-    if (auto diagnostic = tempo::check_fewer_live_stores(pair.before->setup.containers,
-                                                         pair.after->setup.containers))
+  void report_live_store_scale_down(const InstallationPair& pair, CheckResult& result) const {
+    if (auto diagnostic = tempo::check_live_store_scale_down(pair.before->setup.containers,
+                                                             pair.after->setup.containers))
       collector_.add({{"check", policy::Mode::warn, {}, *std::move(diagnostic)}}, result);
   }
 
   [[nodiscard]] CheckResult compare_pair(const InstallationPair& pair,
                                          const std::set<std::string, std::less<>>& onboarded) {
-    CheckResult result =
-        make_installation_result(pair.after != nullptr ? *pair.after : *pair.before, options_);
+    CheckResult result = make_empty_result_for_installation(
+        pair.after != nullptr ? *pair.after : *pair.before, options_);
     if (pair.after == nullptr)
       report_possible_loss(
           "the installation is gone, or cannot be paired with a new one; traces may be lost",
           "if it has moved, compare its retention and its storage yourself", result);
     else if (pair.before->setup != pair.after->setup || changes_namespace(pair))
-      add_losses(pair, setup_with_version(policy_, options_.tempo, *pair.before), onboarded,
-                 result);
-    if (pair.after != nullptr && is_derived_from_values(*pair.after))
-      report_unknown_chart(pair.before->installation.chart, pair.after->installation.chart, result);
-    if (pair.after != nullptr) report_fewer_live_stores(pair, result);
-    report_refused_changes(pair, TextFormat::overrides, result);
+      report_trace_losses(pair,
+                          setup_with_chosen_tempo_version(policy_, options_.tempo, *pair.before),
+                          onboarded, result);
+    if (pair.after != nullptr && are_files_predicted_from_helm_values(*pair.after))
+      report_upgrade_to_unknown_chart(pair.before->installation.chart,
+                                      pair.after->installation.chart, result);
+    if (pair.after != nullptr) report_live_store_scale_down(pair, result);
+    report_update_rule_violations(pair, TextFormat::overrides, result);
     const policy::Decision config_decision =
         decide_update(policy_, options_, *pair.before, pair.after, TextFormat::config);
-    record_refusals(pair, TextFormat::config, config_decision);
+    record_webhook_refusals(pair, TextFormat::config, config_decision);
     if (pair.after != nullptr)
-      record_improvements(pair.after->installation.place.text(), config_decision);
-    add_losses_despite_broken_config(pair, config_decision, result);
-    withhold_futile_confirmations(config_decision, result);
+      record_errors_tolerated_as_improvements(pair.after->installation.place.text(),
+                                              config_decision);
+    report_trace_losses_despite_broken_config(pair, config_decision, result);
+    drop_confirmation_hints_if_retention_denied(config_decision, result);
     return result;
   }
 
-  [[nodiscard]] CheckResult make_unjudged_file_result(const std::string& file) const {
-    CheckResult result = make_installation_result({{{file}}}, options_);
+  [[nodiscard]] CheckResult make_warning_for_changed_unchecked_file(const std::string& file) const {
+    CheckResult result = make_empty_result_for_installation({{{file}}}, options_);
     result.kind = "File";
     result.written = Written::file;
     result.installation.clear();
@@ -359,8 +369,8 @@ class InstallationComparer {
 
  private:
   // `compared` is the copy of `resolved.setup` that `loss.text` points into.
-  void add_loss(policy::Loss loss, const ResolvedInstallation& resolved,
-                const policy::Setup& compared, CheckResult& result) const {
+  void report_trace_loss(policy::Loss loss, const ResolvedInstallation& resolved,
+                         const policy::Setup& compared, CheckResult& result) const {
     loss.finding.rule = "check";
     loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
     const auto* text =
@@ -379,7 +389,7 @@ class InstallationComparer {
   std::vector<std::string> notes_;
 };
 
-bool has_backend(const ResolvedInstallation& declaration, std::string_view name) {
+bool has_provisioning_backend(const ResolvedInstallation& declaration, std::string_view name) {
   const auto object = nlohmann::json::parse(declaration.sources.front().object, nullptr, false);
   const auto backend = nlohmann::json::json_pointer("/metadata/annotations") /
                        std::string(tempo::backend_annotation);
@@ -399,18 +409,21 @@ void add_access_changes(const InstallationPair& pair, const std::string& place,
   }
   for (tempo::AccessChange& change : changes)
     comparison.access_changes.emplace_back(place, std::move(change.line));
-  if (has_backend(pair.after != nullptr ? *pair.after : *pair.before, tempo::admin_api_backend))
+  if (has_provisioning_backend(pair.after != nullptr ? *pair.after : *pair.before,
+                               tempo::admin_api_backend))
     for (std::string& line : tempo::describe_unrevoked_tokens(before, after, now))
       comparison.access_changes.emplace_back(place, std::move(line));
-  if (pair.after == nullptr || !has_backend(*pair.after, tempo::gateway_backend)) return;
+  if (pair.after == nullptr || !has_provisioning_backend(*pair.after, tempo::gateway_backend))
+    return;
   for (tempo::ClientRestart& restart : tempo::find_required_client_restarts(before, after, now))
     comparison.restarts.emplace_back(place, std::move(restart));
 }
 
 // Returns the newly declared tenants that could not write before the change, except
 // `single-tenant`, which may hold traces from before multitenancy.
-std::set<std::string, std::less<>> onboarded_tenants(const InstallationPair& pair,
-                                                     const State& before, const State& after) {
+std::set<std::string, std::less<>> find_newly_onboarded_tenants(const InstallationPair& pair,
+                                                                const State& before,
+                                                                const State& after) {
   if (pair.after == nullptr || !pair.before->installation.provisioning.enforces_tokens) return {};
   const auto old_tenants = declared_tenants(*pair.before, before.installed);
   std::set<std::string, std::less<>> names;
@@ -430,14 +443,15 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
   std::set<std::string> reported_files;
   for (const InstallationPair& pair : pairs)
     if (pair.before != nullptr &&
-        add_result_if_not_empty(comparer.compare_pair(pair, onboarded_tenants(pair, before, after)),
-                                report) &&
+        add_result_if_not_empty(
+            comparer.compare_pair(pair, find_newly_onboarded_tenants(pair, before, after)),
+            report) &&
         pair.after)
       reported_files.merge(source_files_of(*pair.after));
-  if (pairs.size() > 1) comparer.report_shared_stores(before, pairs, report);
-  for (const std::string& file : find_risky_unjudged_changes(before, after))
+  if (pairs.size() > 1) comparer.report_trace_losses_in_shared_storage(before, pairs, report);
+  for (const std::string& file : find_unchecked_files_with_risky_changes(before, after))
     if (!reported_files.contains(file))
-      add_result_if_not_empty(comparer.make_unjudged_file_result(file), report);
+      add_result_if_not_empty(comparer.make_warning_for_changed_unchecked_file(file), report);
 
   const State old_declarations{
       .installed = {.tempos = before.installed.declarations, .declarations = {}},
@@ -446,15 +460,15 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
       .installed = {.tempos = after.installed.declarations, .declarations = {}},
       .name_of = after.name_of};
   for (const InstallationPair& pair : pair_installations(old_declarations, new_declarations)) {
-    CheckResult result =
-        make_installation_result(pair.after != nullptr ? *pair.after : *pair.before, options);
+    CheckResult result = make_empty_result_for_installation(
+        pair.after != nullptr ? *pair.after : *pair.before, options);
     add_access_changes(pair, result.installation, options.now.value(), comparison);
     if (pair.before == nullptr) continue;
-    comparer.report_refused_changes(pair, TextFormat::declared_tenants, result);
+    comparer.report_update_rule_violations(pair, TextFormat::declared_tenants, result);
     add_result_if_not_empty(std::move(result), report);
   }
-  comparison.refusals = comparer.take_refusals();
-  comparison.improvements = comparer.take_improvements();
+  comparison.refusals = comparer.take_webhook_refusals();
+  comparison.improvements = comparer.take_tolerated_errors();
   comparison.notes = comparer.take_notes();
   return comparison;
 }
@@ -466,15 +480,15 @@ CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& op
   for (const InstallationPair& pair : pair_installations(before, after)) {
     if (pair.before == nullptr || pair.after == nullptr) continue;
     policy::Setup today = pair.before->setup;
-    const auto running = find_upgrade_start(options, {today.image_tag}).version;
+    const auto running = find_pre_upgrade_version(options, {today.image_tag}).version;
     if (!running || *running >= options.tempo.version.value().version) continue;
     today.version = policy::ChosenVersion{.version = *running, .doubt = {}, .other_versions = {}};
-    CheckResult result = make_installation_result(*pair.after, options);
-    comparer.add_losses(pair, today, {}, result);
+    CheckResult result = make_empty_result_for_installation(*pair.after, options);
+    comparer.report_trace_losses(pair, today, {}, result);
     const helm::ChartVersion& chart = pair.before->installation.chart;
     const auto next = helm::chart_for(chart.name, to_string(options.tempo.version->version));
-    if (next && is_derived_from_values(*pair.before))
-      comparer.report_unknown_chart(chart, *next, result);
+    if (next && are_files_predicted_from_helm_values(*pair.before))
+      comparer.report_upgrade_to_unknown_chart(chart, *next, result);
     add_result_if_not_empty(std::move(result), report);
   }
   return report;

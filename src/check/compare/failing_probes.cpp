@@ -36,7 +36,7 @@ bool are_ports_and_probes_known(const ResolvedInstallation& tempo) {
 GuardedProbes guarded_probes(const policy::Policy& policy, const CheckOptions& options,
                              const std::vector<InstallationPair>& pairs) {
   const auto version_of = [&](const ResolvedInstallation& tempo) {
-    return setup_with_version(policy, options.tempo, tempo).version.value().version;
+    return setup_with_chosen_tempo_version(policy, options.tempo, tempo).version.value().version;
   };
   GuardedProbes guarded;
   if (policy_downgrades_closed_port(policy, options)) return guarded;

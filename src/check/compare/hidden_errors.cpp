@@ -35,10 +35,9 @@ ErrorIdentity error_identity(const CheckResult& result, const ReportedFinding& r
 
 // Checks the merged `values`, and returns the errors that are in the last file and not in
 // `known_errors`. They are returned in their results, from which all other findings are removed.
-std::vector<CheckResult> find_additional_errors(const CheckOptions& options,
-                                                std::span<const NamedText> values,
-                                                const std::set<ErrorIdentity>& known_errors,
-                                                const policy::Policy& policy) {
+std::vector<CheckResult> find_new_errors_in_last_values_file(
+    const CheckOptions& options, std::span<const NamedText> values,
+    const std::set<ErrorIdentity>& known_errors, const policy::Policy& policy) {
   CheckRun run = check_texts(policy, options, {values.begin(), values.end()});
   auto& results = run.report.results;
   for (CheckResult& result : results)
@@ -93,10 +92,12 @@ void report_hidden_errors(const policy::Policy& policy, const CheckOptions& opti
         known_errors.insert(error_identity(result, reported));
   const std::span files(values);
   for (std::size_t index = 0; index + 1 < files.size(); ++index) {
-    auto hidden = find_additional_errors(options, files.subspan(index, 1), known_errors, policy);
+    auto hidden =
+        find_new_errors_in_last_values_file(options, files.subspan(index, 1), known_errors, policy);
     // The file may rely on the files before it, so check that the errors remain with those.
     if (index > 0 && !hidden.empty())
-      hidden = find_additional_errors(options, files.first(index + 1), known_errors, policy);
+      hidden = find_new_errors_in_last_values_file(options, files.first(index + 1), known_errors,
+                                                   policy);
     for (CheckResult& earlier : hidden)
       for (ReportedFinding& reported : earlier.findings)
         find_or_add_result(earlier, merged)

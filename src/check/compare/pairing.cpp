@@ -94,10 +94,12 @@ constexpr auto traits = std::to_array<Trait>({
 
 // What to do if several old or several new installations have the same key: leave them unpaired, or
 // pair them in file order.
-enum class Ties : bool { leave_unpaired, pair_in_order };
+enum class TieHandling : bool { leave_unpaired, pair_in_order };
 
-void pair_by_trait(Trait trait, Ties ties, std::vector<Candidate>& old_candidates,
-                   std::vector<Candidate>& new_candidates, std::vector<InstallationPair>& pairs) {
+void pair_installations_with_equal_key(Trait trait, TieHandling ties,
+                                       std::vector<Candidate>& old_candidates,
+                                       std::vector<Candidate>& new_candidates,
+                                       std::vector<InstallationPair>& pairs) {
   std::map<std::string, std::pair<std::vector<Candidate*>, std::vector<Candidate*>>> by_trait;
   for (Candidate& candidate : old_candidates)
     if (!candidate.is_paired) by_trait[trait(candidate)].first.push_back(&candidate);
@@ -105,7 +107,8 @@ void pair_by_trait(Trait trait, Ties ties, std::vector<Candidate>& old_candidate
     if (!candidate.is_paired) by_trait[trait(candidate)].second.push_back(&candidate);
   for (const auto& [value, sides] : by_trait) {
     const auto& [befores, afters] = sides;
-    if (ties == Ties::leave_unpaired && (befores.size() != 1 || afters.size() != 1)) continue;
+    if (ties == TieHandling::leave_unpaired && (befores.size() != 1 || afters.size() != 1))
+      continue;
     for (std::size_t i = 0; i < std::min(befores.size(), afters.size()); ++i) {
       befores[i]->is_paired = afters[i]->is_paired = true;
       pairs.push_back({befores[i]->installed, afters[i]->installed});
@@ -117,7 +120,7 @@ void pair_by_trait(Trait trait, Ties ties, std::vector<Candidate>& old_candidate
 // that uses the file.
 using FileUsers = std::map<std::pair<std::string, std::string>, const ResolvedInstallation*>;
 
-FileUsers index_file_users(const std::vector<Candidate>& candidates) {
+FileUsers index_installations_by_file(const std::vector<Candidate>& candidates) {
   FileUsers users;
   for (const Candidate& candidate : candidates)
     for (const std::string& file : candidate.files)
@@ -129,8 +132,9 @@ FileUsers index_file_users(const std::vector<Candidate>& candidates) {
 // same namespace and name, and a file in common. Returns null if there is none. This covers an
 // overlay that changes nothing, which discovery counts as the same installation as its base. The
 // overlay's directory must therefore exist in `other` too.
-const ResolvedInstallation* find_related_installation(const Candidate& candidate,
-                                                      const FileUsers& users, const State& other) {
+const ResolvedInstallation* find_installation_sharing_a_file(const Candidate& candidate,
+                                                             const FileUsers& users,
+                                                             const State& other) {
   if (!other.has_directory || !other.has_directory(candidate.directory())) return nullptr;
   for (const std::string& file : candidate.files)
     if (const auto user = users.find({file, candidate.identity}); user != users.end())
@@ -140,8 +144,8 @@ const ResolvedInstallation* find_related_installation(const Candidate& candidate
 
 // Returns true if an installation in `state` mounts the overrides file of the tempo-tenants release
 // `limits`. That release is then part of the installation, and must not be reported as removed.
-bool is_mounted_in(const State& state, const Candidate& limits) {
-  const auto is_same_limits = [&](const discovery::MountedLimits& mounted) {
+bool is_tenants_release_mounted_in(const State& state, const Candidate& limits) {
+  const auto is_same_limits = [&](const discovery::MountedTenantLimits& mounted) {
     return mounted.config_map == limits.installed->config_map() &&
            state.name_of(mounted.release.file) == limits.file;
   };
@@ -155,20 +159,22 @@ bool is_mounted_in(const State& state, const Candidate& limits) {
 std::vector<InstallationPair> pair_installations(const State& before, const State& after) {
   std::vector<Candidate> old_candidates = collect_candidates(before);
   std::vector<Candidate> new_candidates = collect_candidates(after);
-  const FileUsers old_users = index_file_users(old_candidates);
-  const FileUsers new_users = index_file_users(new_candidates);
+  const FileUsers old_users = index_installations_by_file(old_candidates);
+  const FileUsers new_users = index_installations_by_file(new_candidates);
   std::vector<InstallationPair> pairs;
-  pair_by_trait(traits.front(), Ties::pair_in_order, old_candidates, new_candidates, pairs);
+  pair_installations_with_equal_key(traits.front(), TieHandling::pair_in_order, old_candidates,
+                                    new_candidates, pairs);
   for (const Trait trait : std::span(traits).subspan(1))
-    pair_by_trait(trait, Ties::leave_unpaired, old_candidates, new_candidates, pairs);
+    pair_installations_with_equal_key(trait, TieHandling::leave_unpaired, old_candidates,
+                                      new_candidates, pairs);
   for (const Candidate& candidate : new_candidates)
     if (!candidate.is_paired)
       pairs.push_back(
-          {find_related_installation(candidate, old_users, before), candidate.installed});
+          {find_installation_sharing_a_file(candidate, old_users, before), candidate.installed});
   for (const Candidate& candidate : old_candidates)
-    if (!candidate.is_paired && !is_mounted_in(after, candidate))
+    if (!candidate.is_paired && !is_tenants_release_mounted_in(after, candidate))
       pairs.push_back(
-          {candidate.installed, find_related_installation(candidate, new_users, after)});
+          {candidate.installed, find_installation_sharing_a_file(candidate, new_users, after)});
   return pairs;
 }
 

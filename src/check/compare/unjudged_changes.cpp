@@ -20,7 +20,7 @@
 namespace tempo_admission::check {
 namespace {
 
-std::vector<std::string> lines_affecting_traces(std::string_view text) {
+std::vector<std::string> lines_affecting_stored_traces(std::string_view text) {
   std::vector<std::string> lines;
   while (!text.empty()) {
     std::string line = lower_case(without_blanks_around(take_line(text)));
@@ -36,7 +36,7 @@ bool has_no_known_files(const ResolvedInstallation& resolved) {
 }
 
 // Returns the unchecked files, as a map from the path relative to the root to the file's name.
-std::map<std::string, std::string> unjudged_files(const State& state) {
+std::map<std::string, std::string> collect_unchecked_files(const State& state) {
   std::map<std::string, std::string> files;
   for (const std::string& file : state.unjudged) files.emplace(state.name_of(file), file);
   for (const ResolvedInstallation& resolved : state.installed.tempos) {
@@ -66,15 +66,16 @@ std::set<std::string> source_files_of(const ResolvedInstallation& resolved) {
   return files;
 }
 
-std::vector<std::string> find_risky_unjudged_changes(const State& before, const State& after) {
-  std::map<std::string, std::string> files = unjudged_files(after);
-  for (const auto& [name, file] : unjudged_files(before)) files.emplace(name, name);
+std::vector<std::string> find_unchecked_files_with_risky_changes(const State& before,
+                                                                 const State& after) {
+  std::map<std::string, std::string> files = collect_unchecked_files(after);
+  for (const auto& [name, file] : collect_unchecked_files(before)) files.emplace(name, name);
   std::vector<std::string> changed;
   for (const auto& [name, file] : files) {
     const auto old_text = before.read(name);
     const auto new_text = after.read(name);
     if (old_text && new_text &&
-        lines_affecting_traces(*old_text) != lines_affecting_traces(*new_text))
+        lines_affecting_stored_traces(*old_text) != lines_affecting_stored_traces(*new_text))
       changed.push_back(file);
   }
   return changed;

@@ -16,7 +16,7 @@ namespace tempo_admission::check {
 
 // Returns the unchecked files that exist in both states and differ in a line about retention,
 // storage or multitenancy. It uses the file names of `after`.
-[[nodiscard]] std::vector<std::string> find_risky_unjudged_changes(const State& before,
-                                                                   const State& after);
+[[nodiscard]] std::vector<std::string> find_unchecked_files_with_risky_changes(const State& before,
+                                                                               const State& after);
 
 }  // namespace tempo_admission::check

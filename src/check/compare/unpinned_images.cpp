@@ -16,7 +16,8 @@
 
 namespace tempo_admission::check {
 
-void report_unpinned_images(const CheckOptions& options, const CheckForVersion& check_for_version,
+void report_unpinned_images(const CheckOptions& options,
+                            const CheckForVersion& check_for_tempo_version,
                             const policy::FindingCollector& collector, CheckReport& report) {
   std::map<tempo::Version, CheckReport> reports;
   for (const discovery::Installation* installation : options.installations) {
@@ -24,12 +25,13 @@ void report_unpinned_images(const CheckOptions& options, const CheckForVersion& 
       return installation_reads_file(*installation, result);
     };
     const auto runs_with_version = [&](tempo::Version minor) {
-      if (!reports.contains(minor)) reports[minor] = check_for_version(newest_patch_of(minor));
+      if (!reports.contains(minor))
+        reports[minor] = check_for_tempo_version(newest_patch_of(minor));
       return std::ranges::none_of(reports[minor].results, [&](const CheckResult& result) {
         return result.tempo_runs == false && is_own_file(result);
       });
     };
-    const discovery::WorkloadContainer* reader = find_unpinned_container(*installation);
+    const discovery::WorkloadContainer* reader = find_container_with_unpinned_image(*installation);
     const auto result = std::ranges::find_if(report.results, is_own_file);
     if (reader == nullptr || options.tempo.version || result == report.results.end()) continue;
     const std::span minors(tempo::known_versions.begin(),

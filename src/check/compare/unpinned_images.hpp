@@ -14,7 +14,8 @@ using CheckForVersion = std::function<CheckReport(tempo::Version)>;
 
 // Warns about each unpinned image if its files work with an older Tempo, but not with the version
 // that the tag 'latest' points to.
-void report_unpinned_images(const CheckOptions& options, const CheckForVersion& check_for_version,
+void report_unpinned_images(const CheckOptions& options,
+                            const CheckForVersion& check_for_tempo_version,
                             const policy::FindingCollector& collector, CheckReport& report);
 
 }  // namespace tempo_admission::check

@@ -21,14 +21,14 @@ namespace tempo_admission::check {
 namespace {
 
 // A token that no edit touches: a key, a scalar, or the start of a document or of a list item.
-struct UntouchedToken {
+struct TokenUntouchedByEdits {
   std::size_t depth = 0;
   std::string spelling;
   bool has_value = false;  // only used for keys
 
   // Returns true if `after` is the same token. A key may gain a value, as an empty `annotations:`
   // does. It must not lose its value, because the resulting null would clear Tempo's defaults.
-  [[nodiscard]] bool is_preserved_in(const UntouchedToken& after) const {
+  [[nodiscard]] bool is_preserved_in(const TokenUntouchedByEdits& after) const {
     return depth == after.depth && spelling == after.spelling && (after.has_value || !has_value);
   }
 };
@@ -86,16 +86,17 @@ Position end_of_node(const yaml::Node& node) {
   return {line, column + code_points_in(text) + (node.style() == yaml::ScalarStyle::plain ? 0 : 2)};
 }
 
-class UntouchedReader {
+class UntouchedTokenReader {
  public:
-  explicit UntouchedReader(const MarkedText& marked) : text_(mask_variable_braces(marked.text)) {
+  explicit UntouchedTokenReader(const MarkedText& marked)
+      : text_(mask_variable_braces(marked.text)) {
     const LineIndex lines(text_);
     for (const auto& [begin, end] : marked.edited)
       edited_.emplace_back(lines.position(begin), lines.position(end));
   }
 
   // Returns the untouched tokens, or nullopt if the file is not valid YAML. Call it only once.
-  std::optional<std::vector<UntouchedToken>> read() {
+  std::optional<std::vector<TokenUntouchedByEdits>> read() {
     if (!add_text(text_, {}, 0)) return std::nullopt;
     return std::move(tokens_);
   }
@@ -125,16 +126,17 @@ class UntouchedReader {
       const auto [key, value] = node.kind() == yaml::NodeKind::mapping
                                     ? node.entry(i)
                                     : yaml::Entry{.key = {}, .value = node.item(i)};
-      if (key && is_touched(key, source)) continue;
+      if (key && overlaps_edited_range(key, source)) continue;
       if (key) tokens_.push_back({depth, ':' + node_signature(key), !is_omitted_value(value)});
-      if (!key && !is_touched(value, source)) tokens_.push_back({depth, "-"});
+      if (!key && !overlaps_edited_range(value, source)) tokens_.push_back({depth, "-"});
       add_node(value, source, depth + 1);
     }
   }
 
   void add_scalar(const yaml::Node& node, const Source& source, std::size_t depth) {
     if (is_omitted_value(node)) return;
-    if (!is_touched(node, source)) return tokens_.push_back({depth, node_signature(node)});
+    if (!overlaps_edited_range(node, source))
+      return tokens_.push_back({depth, node_signature(node)});
     // Only a string with a colon can hold keys.
     if (node.is_alias() || node.text().find(':') == std::string_view::npos) return;
     if (node.style() == yaml::ScalarStyle::plain) return;
@@ -142,7 +144,7 @@ class UntouchedReader {
       add_text(node.text(), yaml::within(source.origin, *origin), depth);
   }
 
-  [[nodiscard]] bool is_touched(const yaml::Node& node, const Source& source) const {
+  [[nodiscard]] bool overlaps_edited_range(const yaml::Node& node, const Source& source) const {
     const auto to_file_position = [&](Position position) {
       return Position{position.line + source.origin.lines,
                       position.column == 0 ? 0 : position.column + source.origin.columns};
@@ -156,16 +158,16 @@ class UntouchedReader {
 
   std::string text_;
   std::vector<EditedRange> edited_;
-  std::vector<UntouchedToken> tokens_;
+  std::vector<TokenUntouchedByEdits> tokens_;
 };
 
 }  // namespace
 
 bool have_same_untouched_values(const MarkedText& before, const MarkedText& after) {
-  const auto old_values = UntouchedReader(before).read();
-  const auto new_values = UntouchedReader(after).read();
+  const auto old_values = UntouchedTokenReader(before).read();
+  const auto new_values = UntouchedTokenReader(after).read();
   return old_values && new_values &&
-         std::ranges::equal(*old_values, *new_values, &UntouchedToken::is_preserved_in);
+         std::ranges::equal(*old_values, *new_values, &TokenUntouchedByEdits::is_preserved_in);
 }
 
 }  // namespace tempo_admission::check

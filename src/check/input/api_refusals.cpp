@@ -32,13 +32,13 @@ namespace {
 // MaxSecretSize of Kubernetes, which ValidateConfigMap() uses too.
 constexpr std::size_t max_data_bytes = 1U << 20;
 
-struct JudgedKind {
+struct SupportedKind {
   std::string_view api_version;
   std::string_view kind;
   std::array<std::string_view, 3> fields;
 };
 
-constexpr std::array<JudgedKind, 5> judged_kinds = {{
+constexpr std::array<SupportedKind, 5> supported_kinds = {{
     {"v1", "ConfigMap", {"metadata", "data", "binaryData"}},
     {"v1", "Secret", {"metadata", "data", "stringData"}},
     {"v1", "Service", {"metadata", "spec"}},
@@ -49,8 +49,8 @@ constexpr std::array<JudgedKind, 5> judged_kinds = {{
 // Returns true if `api_version` and `kind` match `supported`, allowing a typo in one of the two. An
 // apiVersion with a dot is never a typo: it belongs to a custom resource, such as Knative's
 // Service, whose kind may have the same name.
-bool is_close_to_kind(const JudgedKind& supported, std::string_view api_version,
-                      std::string_view kind) {
+bool matches_kind_allowing_typo(const SupportedKind& supported, std::string_view api_version,
+                                std::string_view kind) {
   if (equals_ignoring_case(api_version, supported.api_version))
     return is_one_slip(kind, supported.kind);
   return kind == supported.kind && api_version.find('.') == std::string_view::npos;
@@ -58,7 +58,7 @@ bool is_close_to_kind(const JudgedKind& supported, std::string_view api_version,
 
 // Returns the field that `key` is a misspelling of, or "" if `key` is correct or not close to any
 // field.
-std::string_view suggest_field_name(const JudgedKind& supported, std::string_view key) {
+std::string_view suggest_field_name(const SupportedKind& supported, std::string_view key) {
   if (supported.kind == "ConfigMap" && key == "stringData") return "data";
   for (const std::string_view field : supported.fields)
     if (!field.empty() && key != field && is_one_slip(key, field)) return field;
@@ -75,7 +75,7 @@ Diagnostic unknown_name_error(const FindingInfo& info, const std::string& noun,
 
 // Reports a v1 object that has `data` but an unknown kind. It must be meant as a ConfigMap or a
 // Secret. The kind is not corrected, because a wrong guess would show or edit a Secret's contents.
-std::vector<Diagnostic> refuse_other_kind_with_data(const yaml::Value& object) {
+std::vector<Diagnostic> report_unknown_kind_with_data_field(const yaml::Value& object) {
   const bool has_data = find_member(object, "data") || find_member(object, "binaryData");
   if (!has_data || text_of(object, "apiVersion") != "v1") return {};
   Diagnostic error =
@@ -87,8 +87,9 @@ std::vector<Diagnostic> refuse_other_kind_with_data(const yaml::Value& object) {
 
 // Replaces `spelling` with `intended`, and returns an error with an edit that does the same at
 // `node` in the file.
-Diagnostic correct_name(const FindingInfo& info, const std::string& noun, std::string& spelling,
-                        std::string_view intended, const yaml::Node& node, const LineIndex& lines) {
+Diagnostic correct_misspelled_name(const FindingInfo& info, const std::string& noun,
+                                   std::string& spelling, std::string_view intended,
+                                   const yaml::Node& node, const LineIndex& lines) {
   Diagnostic error = unknown_name_error(info, noun, spelling, node);
   error.hint = "did you mean '" + std::string(intended) + "'?";
   if (node)
@@ -125,16 +126,16 @@ std::optional<Diagnostic> unquote_port(yaml::Value& port, const std::string& key
 std::vector<Diagnostic> correct_spelling(yaml::Value& object, const LineIndex& lines) {
   const std::string api_version = text_of(object, "apiVersion");
   const std::string kind = text_of(object, "kind");
-  const auto supported = std::ranges::find_if(judged_kinds, [&](const JudgedKind& row) {
-    return is_close_to_kind(row, api_version, kind);
+  const auto supported = std::ranges::find_if(supported_kinds, [&](const SupportedKind& row) {
+    return matches_kind_allowing_typo(row, api_version, kind);
   });
-  if (supported == judged_kinds.end()) return refuse_other_kind_with_data(object);
+  if (supported == supported_kinds.end()) return report_unknown_kind_with_data_field(object);
   std::vector<Diagnostic> errors;
   const auto correct = [&](const char* key, std::string_view intended) {
     yaml::Value& value = *find_member(object, key);
     if (auto& spelling = std::get<std::string>(value.scalar); spelling != intended)
-      errors.push_back(
-          correct_name(code::manifest_unknown_kind, key, spelling, intended, value.source, lines));
+      errors.push_back(correct_misspelled_name(code::manifest_unknown_kind, key, spelling, intended,
+                                               value.source, lines));
   };
   correct("apiVersion", supported->api_version);
   correct("kind", supported->kind);
@@ -143,8 +144,8 @@ std::vector<Diagnostic> correct_spelling(yaml::Value& object, const LineIndex& l
     if (intended.empty()) continue;
     const bool is_duplicate = find_member(object, intended) != nullptr;
     std::string key = member.key;
-    errors.push_back(
-        correct_name(code::manifest_unknown_field, "field", key, intended, member.written, lines));
+    errors.push_back(correct_misspelled_name(code::manifest_unknown_field, "field", key, intended,
+                                             member.written, lines));
     if (is_duplicate)
       errors.back().edits.clear();
     else

@@ -15,7 +15,7 @@
 
 namespace tempo_admission::check {
 
-discovery::Survey survey_manifests(const Manifests& manifests) {
+discovery::Survey discover_installations_in_manifests(const Manifests& manifests) {
   std::vector<discovery::FileFacts> facts;
   for (const auto& [file, text] : manifests)
     facts.push_back(discovery::examine_file(
@@ -43,7 +43,8 @@ bool is_missing_config_map_file(const discovery::Installation& installation, con
   return gap.source.starts_with("ConfigMap/") && gap.path.find('$') == std::string::npos;
 }
 
-const discovery::TempoFile* find_sub_path_overrides(const discovery::Installation& tempo) {
+const discovery::TempoFile* find_overrides_file_mounted_with_sub_path(
+    const discovery::Installation& tempo) {
   for (const discovery::TempoFile& file : tempo.files) {
     if (file.kind != discovery::Content::overrides) continue;
     for (const discovery::WorkloadContainer& reader : tempo.readers)

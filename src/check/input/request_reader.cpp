@@ -23,14 +23,14 @@ Result<kube::AdmissionRequest> RequestReader::read(const Creation& creation,
       [&](const kube::JsonValue& object) { return request_of(creation, object); });
 }
 
-Result<kube::AdmissionRequest> RequestReader::read_review(const std::string& json) {
+Result<kube::AdmissionRequest> RequestReader::read_admission_review(const std::string& json) {
   return reviews_.read({json, 0}).and_then(kube::decode_review);
 }
 
 Result<kube::AdmissionRequest> RequestReader::read(const Subject& subject) {
   const auto* creation = std::get_if<Creation>(&subject.asked);
   return creation != nullptr ? read(*creation, creation->object)
-                             : read_review(std::get<std::string>(subject.asked));
+                             : read_admission_review(std::get<std::string>(subject.asked));
 }
 
 }  // namespace tempo_admission::check

@@ -22,7 +22,7 @@ class RequestReader {
   // these methods, the request points into the arguments, and is valid until the next call.
   [[nodiscard]] Result<kube::AdmissionRequest> read(const Creation& creation,
                                                     const std::string& json);
-  [[nodiscard]] Result<kube::AdmissionRequest> read_review(const std::string& json);
+  [[nodiscard]] Result<kube::AdmissionRequest> read_admission_review(const std::string& json);
   // `subject` must be a `Creation` or an AdmissionReview.
   [[nodiscard]] Result<kube::AdmissionRequest> read(const Subject& subject);
 

@@ -40,7 +40,7 @@ using helm::TenantFile;
 
 // Returns the Tempo version that the values install: the image tag, or else the version of a known
 // chart. Returns nullopt if neither can be parsed.
-std::optional<tempo::ParsedVersion> installed_version(const TenantFile& file) {
+std::optional<tempo::ParsedVersion> installed_tempo_version(const TenantFile& file) {
   if (const auto image_version = tempo::parse_version(file.tempo.image_tag)) return *image_version;
   if (const auto chart_version = tempo::parse_version(effective_version_label(file)))
     return *chart_version;
@@ -64,7 +64,8 @@ std::vector<policy::ChosenVersion> split_into_single_versions(policy::ChosenVers
 // Returns the generated tempo.yaml to check for Tempo `version`. `files` has one for each possible
 // chart release, oldest first. It picks the first release that installs this or a later Tempo, and
 // otherwise the last one.
-const TenantFile& file_for_version(std::span<const TenantFile> files, tempo::Version version) {
+const TenantFile& chart_config_for_tempo_version(std::span<const TenantFile> files,
+                                                 tempo::Version version) {
   const auto found = std::ranges::find_if(files, [version](const TenantFile& file) {
     const auto chart_version = tempo::parse_version(file.tempo.of_chart);
     return chart_version && minor_of(chart_version->version) >= minor_of(version);
@@ -89,9 +90,10 @@ bool is_certain(const Diagnostic& diagnostic, const TenantFile& file, const Line
 // templates write. Such a finding needs more certainty. An error that stops Tempo requires that
 // this Tempo version is known to run with this chart, and that no error in the Helm values already
 // explains it. Most other findings require that all Helm values are known.
-bool should_report_chart_field(const Diagnostic& diagnostic, const CheckOptions& options,
-                               tempo::Version version, const TenantFile& file) {
-  const auto installed = installed_version(file);
+bool should_report_finding_in_chart_template(const Diagnostic& diagnostic,
+                                             const CheckOptions& options, tempo::Version version,
+                                             const TenantFile& file) {
+  const auto installed = installed_tempo_version(file);
   const bool runs_chart =
       file.is_exact && (options.tempo.version || (installed && installed->version == version));
   if (diagnostic.stops_tempo())
@@ -130,7 +132,7 @@ void mark_as_caused_by_chart(Diagnostic& diagnostic) {
 
 // Drops the findings about unknown values. If they were the only reason for Tempo to reject the
 // file, the verdict becomes unknown, because the file may load once the values are filled in.
-void ignore_unknown_values(InputResult& input_result, Gaps gaps) {
+void drop_findings_and_verdict_on_unknown_values(InputResult& input_result, Gaps gaps) {
   const auto has_refusal = [&] {
     return std::ranges::any_of(input_result.result.findings, [](const ReportedFinding& reported) {
       return reported.finding.what.tempo_rejects;
@@ -144,8 +146,8 @@ void ignore_unknown_values(InputResult& input_result, Gaps gaps) {
 
 // Lowers the impact of the finding about the legacy overrides format if the user cannot avoid it:
 // the chart itself writes that format, and has no Helm key for `overrides.defaults`.
-void lower_impact_of_chart_format(InputResult& input_result,
-                                  const policy::FindingCollector& collector) {
+void lower_impact_if_chart_forces_legacy_overrides(InputResult& input_result,
+                                                   const policy::FindingCollector& collector) {
   for (ReportedFinding& reported : input_result.result.findings) {
     Diagnostic& problem = reported.finding.what;
     if (problem.code != code::config_legacy_overrides.code ||
@@ -168,7 +170,7 @@ VersionResult filter_findings_for_version(InputResult input_result, const CheckO
   const auto should_report = [&](const Diagnostic& diagnostic) {
     return is_certain(diagnostic, file, text) &&
            (is_in_user_written_text(diagnostic, file) ||
-            should_report_chart_field(diagnostic, options, version, file));
+            should_report_finding_in_chart_template(diagnostic, options, version, file));
   };
   bool has_verdict = file.is_exact && file.kind == TenantFile::Kind::config;
   for (ReportedFinding& reported : std::exchange(result.findings, {})) {
@@ -204,8 +206,8 @@ auto version_fit_rank(const VersionResult& version_result) {
 
 // Identifies a finding by its code and the position of its cause in the Helm values. The position
 // in tempo.yaml would not do, because it differs between chart releases.
-std::pair<std::string, Position> code_and_values_position(const ReportedFinding& reported,
-                                                          const TenantFile& file) {
+std::pair<std::string, Position> finding_identity_in_helm_values(const ReportedFinding& reported,
+                                                                 const TenantFile& file) {
   const Diagnostic& diagnostic = reported.finding.what;
   const bool is_mapped = file.origin && diagnostic.position.known();
   if (const auto position = is_mapped ? file.origin->in_file(diagnostic.position) : std::nullopt)
@@ -215,7 +217,7 @@ std::pair<std::string, Position> code_and_values_position(const ReportedFinding&
 
 // Downgrades errors about unknown fields that the newest Tempo does know, because a future release
 // of tempo-operator may run that Tempo.
-void downgrade_newer_fields(CheckResult& result) {
+void downgrade_errors_for_tempo_3_fields(CheckResult& result) {
   for (ReportedFinding& reported : result.findings) {
     const Diagnostic& diagnostic = reported.finding.what;
     const bool is_newer = diagnostic.code == code::config_unknown_field.code &&
@@ -245,13 +247,13 @@ InputResult merge_version_results(std::vector<VersionResult> by_version) {
     if (!other.loads) continue;
     std::set<std::pair<std::string, Position>> causes;
     for (const ReportedFinding& reported : other.findings())
-      causes.insert(code_and_values_position(reported, *other.input_result.rendered_config));
+      causes.insert(finding_identity_in_helm_values(reported, *other.input_result.rendered_config));
     std::erase_if(best.result.findings, [&](const ReportedFinding& reported) {
-      return !causes.contains(code_and_values_position(reported, *best.rendered_config));
+      return !causes.contains(finding_identity_in_helm_values(reported, *best.rendered_config));
     });
   }
   if (!best.rendered_config->is_of_operator) return best;
-  downgrade_newer_fields(best.result);
+  downgrade_errors_for_tempo_3_fields(best.result);
   for (const VersionResult& candidate : by_version)
     if (candidate.loads)
       best.result.loaded_by = best.result.loaded_by | tempo::VersionSet::of(candidate.version);
@@ -265,27 +267,31 @@ bool is_in_user_written_text(const Diagnostic& diagnostic, const TenantFile& fil
          (file.origin && diagnostic.position.known() && file.origin->in_file(diagnostic.position));
 }
 
-Result<InputResult> judge_chart_config(const policy::Policy& policy, const CheckOptions& options,
-                                       const CheckInput& input, ObjectEvaluator& evaluator) {
+Result<InputResult> check_generated_tempo_config(const policy::Policy& policy,
+                                                 const CheckOptions& options,
+                                                 const CheckInput& input,
+                                                 ObjectEvaluator& evaluator) {
   policy::Setup setup = input.setup;
   InputResult input_result;
   for (const auto& chosen_version : policy::choose_config_versions(
            policy, input.setup, options.tempo, input.holder.planned, input.namespace_name)) {
     std::vector<VersionResult> by_version;
     for (const policy::ChosenVersion& single : split_into_single_versions(chosen_version)) {
-      const TenantFile& rendered_config = file_for_version(input.subject->made, single.version);
+      const TenantFile& rendered_config =
+          chart_config_for_tempo_version(input.subject->made, single.version);
       setup.version = single;
       auto evaluated = evaluator.evaluate_file(input, rendered_config.text, setup);
       if (!evaluated) return evaluated;
       evaluated->rendered_config = &rendered_config;
-      ignore_unknown_values(*evaluated, setup.gaps);
+      drop_findings_and_verdict_on_unknown_values(*evaluated, setup.gaps);
       by_version.push_back(
           filter_findings_for_version(*std::move(evaluated), options, single.version));
     }
     input_result = merge_version_results(std::move(by_version));
     if (!input_result.result.findings.empty()) break;
   }
-  lower_impact_of_chart_format(input_result, policy::FindingCollector(policy.model(), options.now));
+  lower_impact_if_chart_forces_legacy_overrides(
+      input_result, policy::FindingCollector(policy.model(), options.now));
   return input_result;
 }
 

@@ -18,10 +18,10 @@ namespace tempo_admission::check {
 [[nodiscard]] bool is_in_user_written_text(const Diagnostic& diagnostic,
                                            const helm::TenantFile& file);
 
-[[nodiscard]] Result<InputResult> judge_chart_config(const policy::Policy& policy,
-                                                     const CheckOptions& options,
-                                                     const CheckInput& input,
-                                                     ObjectEvaluator& evaluator);
+[[nodiscard]] Result<InputResult> check_generated_tempo_config(const policy::Policy& policy,
+                                                               const CheckOptions& options,
+                                                               const CheckInput& input,
+                                                               ObjectEvaluator& evaluator);
 
 // Checks the image that the Helm values select. `result` is the result for their tempo.yaml.
 [[nodiscard]] Diagnostics check_image(const helm::TenantFile& file, const CheckResult& result);

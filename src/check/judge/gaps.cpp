@@ -27,8 +27,8 @@ bool contains_unresolved_variable(std::string_view text, Gaps gaps) {
 
 // Returns true if the finding is about a field that is set by a Helm parameter whose value is
 // unknown. A finding that the field's parent section is empty counts too.
-bool is_about_unknown_parameter(const Diagnostic& diagnostic, const InputResult& input_result,
-                                Gaps gaps) {
+bool is_about_unresolved_helm_parameter(const Diagnostic& diagnostic,
+                                        const InputResult& input_result, Gaps gaps) {
   if (gaps.empty() || diagnostic.path.empty() || !input_result.rendered_config ||
       !input_result.rendered_config->key_of)
     return false;
@@ -44,7 +44,7 @@ bool is_about_unknown_parameter(const Diagnostic& diagnostic, const InputResult&
 // Returns true if an edit that moves Helm values could overwrite the unknown input that `gap`
 // describes. If only one value is unknown, such as `a.b`, the edit must contain both `a` and `b` to
 // conflict.
-bool edit_may_conflict_with_gap(const Gap& gap, const Edit& edit) {
+bool edit_may_overwrite_unknown_values(const Gap& gap, const Edit& edit) {
   if (gap.kind == GapKind::file) return false;
   const auto path = names_in_path(gap.only_value);
   const auto is_in_edit = [&](std::string_view key) {
@@ -63,7 +63,7 @@ void downgrade_keeping_safe_edits(Gaps gaps, ReportedFinding& reported) {
   downgrade_to_warning(reported);
   if (!is_move) return;
   const auto conflicts = [&](const Gap& gap) {
-    return edit_may_conflict_with_gap(gap, edits.front());
+    return edit_may_overwrite_unknown_values(gap, edits.front());
   };
   if (edits.empty())
     diagnostic.no_edits_because = std::move(reason);
@@ -99,7 +99,7 @@ void downgrade_to_warning(ReportedFinding& reported) {
 void drop_findings_on_unknown_values(InputResult& input_result, Gaps gaps) {
   CheckResult& result = input_result.result;
   std::erase_if(result.findings, [&](const ReportedFinding& reported) {
-    return is_about_unknown_parameter(reported.finding.what, input_result, gaps);
+    return is_about_unresolved_helm_parameter(reported.finding.what, input_result, gaps);
   });
   if (std::ranges::all_of(gaps, &std::string::empty, &Gap::variable)) return;
   std::map<std::string, LineIndex> texts;  // by key
@@ -115,7 +115,7 @@ void drop_findings_on_unknown_values(InputResult& input_result, Gaps gaps) {
   }
 }
 
-void downgrade_uncertain(CheckResult& result, Gaps gaps) {
+void downgrade_uncertain_findings(CheckResult& result, Gaps gaps) {
   const auto worst = gaps.empty() ? GapKind::file : std::ranges::max(gaps, {}, &Gap::kind).kind;
   if (worst == GapKind::file) return;
   for (ReportedFinding& reported : result.findings) {

@@ -26,6 +26,6 @@ void drop_findings_on_unknown_values(InputResult& input_result, Gaps gaps);
 
 // Downgrades to warnings the findings that the unknown input in `gaps` could invalidate. Whether
 // Tempo runs then becomes unknown, unless an error that stops Tempo remains.
-void downgrade_uncertain(CheckResult& result, Gaps gaps);
+void downgrade_uncertain_findings(CheckResult& result, Gaps gaps);
 
 }  // namespace tempo_admission::check

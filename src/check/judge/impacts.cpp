@@ -22,12 +22,12 @@ bool is_about_credential(const ReportedFinding& reported) {
                                                 code::overrides_literal_credential.code});
 }
 
-void rule_out_outage(ReportedFinding& reported) {
+void clear_outage_impact(ReportedFinding& reported) {
   doubt_outage(reported.finding.what);
   reported.may_be_outage = false;
 }
 
-bool stops_tenant_on_purpose(const ReportedFinding& reported) {
+bool is_about_intentionally_blocked_tenant(const ReportedFinding& reported) {
   const Diagnostic& problem = reported.finding.what;
   return problem.code == code::overrides_no_rate_limit.code && problem.impact != Impact::outage &&
          !reported.may_be_outage;
@@ -35,7 +35,7 @@ bool stops_tenant_on_purpose(const ReportedFinding& reported) {
 
 // Clears the "outage" impact of findings about tenant entries that no span depends on. These are
 // entries that Tempo never applies, and entries that refuse all spans on purpose.
-void rule_out_unused_entry_outages(CheckResult& result) {
+void clear_outage_impact_for_unused_tenants(CheckResult& result) {
   bool is_unread = false;
   bool is_single_tenant = false;
   std::set<std::string> tenants_without_spans;
@@ -45,14 +45,14 @@ void rule_out_unused_entry_outages(CheckResult& result) {
     is_single_tenant |= problem.code == code::configmap_single_tenant.code;
     if (is_one_of(problem.code,
                   {code::overrides_glob_tenant.code, code::overrides_tenant_id.code}) ||
-        stops_tenant_on_purpose(reported))
+        is_about_intentionally_blocked_tenant(reported))
       tenants_without_spans.insert(problem.tenant_name);
   });
   for (ReportedFinding& reported : result.findings) {
     const std::string& tenant = reported.finding.what.tenant_name;
     const bool gets_no_span = is_single_tenant && !is_one_of(tenant, {"*", "single-tenant"});
     if (!tenant.empty() && (is_unread || gets_no_span || tenants_without_spans.contains(tenant)))
-      rule_out_outage(reported);
+      clear_outage_impact(reported);
   }
 }
 
@@ -75,10 +75,10 @@ bool matters_in_unused_values_file(const ReportedFinding& reported) {
 
 }  // namespace
 
-void finalize_impacts(CheckResult& result, const policy::Setup& setup,
-                      const policy::FindingCollector& collector) {
-  rule_out_unused_entry_outages(result);
-  if (is_scaled_to_zero(setup)) std::ranges::for_each(result.findings, rule_out_outage);
+void adjust_finding_impacts_to_context(CheckResult& result, const policy::Setup& setup,
+                                       const policy::FindingCollector& collector) {
+  clear_outage_impact_for_unused_tenants(result);
+  if (is_scaled_to_zero(setup)) std::ranges::for_each(result.findings, clear_outage_impact);
   // The values belong to the repository's own chart, so the rules for Tempo's charts do not apply.
   // Only findings about credentials remain valid.
   if (std::ranges::any_of(setup.gaps, &Gap::matches_local_chart))

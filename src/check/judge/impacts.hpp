@@ -9,7 +9,7 @@
 namespace tempo_admission::check {
 
 // Must be called after all findings have been added to `result`.
-void finalize_impacts(CheckResult& result, const policy::Setup& setup,
-                      const policy::FindingCollector& collector);
+void adjust_finding_impacts_to_context(CheckResult& result, const policy::Setup& setup,
+                                       const policy::FindingCollector& collector);
 
 }  // namespace tempo_admission::check

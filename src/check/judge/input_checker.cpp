@@ -35,10 +35,10 @@ using policy::TextFormat;
 // Fails if the user explicitly passed an overrides or declared-tenants file that no policy rule
 // covers. A file that a directory search found needs no rule: it is then only checked for whether
 // Tempo loads it.
-Result<void> require_rule(const policy::Policy& policy, const CheckOptions& options,
-                          TextFormat format) {
+Result<void> require_policy_rule_for_format(const policy::Policy& policy,
+                                            const CheckOptions& options, TextFormat format) {
   if (format == TextFormat::config || options.is_search) return {};
-  if (policy::list_primary_data_keys(policy, format).empty())
+  if (policy::list_expected_config_map_keys(policy, format).empty())
     return failure(format == TextFormat::overrides
                        ? "the policy has no rule for per-tenant overrides"
                        : "the policy has no rule for declared tenants");
@@ -60,8 +60,8 @@ void override_finding_modes(std::optional<policy::Mode> ceiling, bool passes_web
 }
 
 // Returns an empty result for an input that no rule has checked.
-InputResult make_config_map_result(const CheckInput& input, const std::string& name,
-                                   const std::string& namespace_name) {
+InputResult make_empty_config_map_result(const CheckInput& input, const std::string& name,
+                                         const std::string& namespace_name) {
   InputResult input_result{.input = &input};
   input_result.result.line = input.subject->line;
   input_result.result.written = input.subject->written;
@@ -73,21 +73,21 @@ InputResult make_config_map_result(const CheckInput& input, const std::string& n
 
 // Clears the patch and the answer to whether Tempo loads the object's files. Neither applies to an
 // object that the API server refuses before it calls any webhook.
-void clear_verdict(CheckResult& result) {
+void clear_tempo_verdict_and_patch(CheckResult& result) {
   result.tempo_accepts.reset();
   result.tempo_runs.reset();
   result.tempo_version.clear();
   result.patch.clear();
 }
 
-bool has_newer_field(const CheckResult& result) {
+bool has_field_from_later_tempo_version(const CheckResult& result) {
   return std::ranges::any_of(result.findings, [](const ReportedFinding& reported) {
     return is_newer_field(reported.finding.what.code);
   });
 }
 
 // The chart `tempo` puts both of Tempo's files into one ConfigMap, so the webhook sees both.
-bool shares_config_map_with_config(const Subject& subject) {
+bool is_in_same_config_map_as_tempo_yaml(const Subject& subject) {
   return !subject.made.empty() && subject.made.back().tempo.chart == "tempo";
 }
 
@@ -122,7 +122,7 @@ Diagnostic webhook_refusal_diagnostic(const CheckResult& actual_result,
   problem.hint_paths = cause.hint_paths;
   // The file has a field from a newer Tempo, so the real Tempo may reject it too. The webhook may
   // then be right.
-  if (has_newer_field(actual_result)) problem.severity = Severity::warning;
+  if (has_field_from_later_tempo_version(actual_result)) problem.severity = Severity::warning;
   return problem;
 }
 
@@ -144,11 +144,11 @@ Result<std::optional<InputResult>> InputChecker::judge(const CheckInput& input,
   std::optional<InputResult>& input_result = *outcome;
   if (input_result) {
     report_webhook_refusal(*input_result);
-    report_unread_retention(*input_result);
+    report_retention_ignored_by_tempo_2(*input_result);
   }
   if (!input_result && !subject.refusals.empty())
-    input_result = evaluator_.result_without_rules(input);
-  if (input_result) add_subject_findings(*input_result);
+    input_result = evaluator_.make_result_for_unselected_object(input);
+  if (input_result) add_helm_and_api_server_findings(*input_result);
   add_gateway_findings(gateways_.check(subject, group), input, input_result);
   if (input_result) fill_offending_values(*input_result);
   const bool is_clean = input_result && input_result->result.findings.empty() &&
@@ -160,7 +160,7 @@ Result<std::optional<InputResult>> InputChecker::judge(const CheckInput& input,
 Result<std::optional<InputResult>> InputChecker::apply_rules(const CheckInput& input) {
   const Subject& subject = *input.subject;
   if (std::holds_alternative<Remark>(subject.asked))
-    return make_config_map_result(input, subject.name, subject.namespace_name);
+    return make_empty_config_map_result(input, subject.name, subject.namespace_name);
   if (const auto* file = std::get_if<LooseFile>(&subject.asked)) return apply_rules(input, *file);
   if (input.is_encrypted) return std::nullopt;
   auto input_result = evaluator_.evaluate_object(input, stored_);
@@ -168,25 +168,26 @@ Result<std::optional<InputResult>> InputChecker::apply_rules(const CheckInput& i
     return failure("the webhook cannot process this object: " + input_result.error().message);
   if (*input_result) {
     drop_findings_on_unknown_values(**input_result, input.setup.gaps);
-    downgrade_uncertain((*input_result)->result, input.setup.gaps);
+    downgrade_uncertain_findings((*input_result)->result, input.setup.gaps);
   }
   return input_result;
 }
 
 Result<InputResult> InputChecker::apply_rules(const CheckInput& input, const LooseFile& file) {
-  if (auto rule_check = require_rule(policy_, options_, file.format); !rule_check)
+  if (auto rule_check = require_policy_rule_for_format(policy_, options_, file.format); !rule_check)
     return tl::unexpected(rule_check.error());
   const bool is_config = file.format == TextFormat::config;
   const bool is_generated_config = is_config && !input.subject->made.empty();
-  auto input_result = is_generated_config ? judge_chart_config(policy_, options_, input, evaluator_)
-                                          : evaluator_.evaluate_file(input, file.text, input.setup);
+  auto input_result = is_generated_config
+                          ? check_generated_tempo_config(policy_, options_, input, evaluator_)
+                          : evaluator_.evaluate_file(input, file.text, input.setup);
   if (!input_result)
     return failure("the webhook cannot process it: " + input_result.error().message);
   if (!input.subject->made.empty()) input_result->result.becomes = file.key;
   if (!is_generated_config) drop_findings_on_unknown_values(*input_result, input.setup.gaps);
   if (is_config && !options_.is_review())
     override_finding_modes(options_.ceiling, is_generated_config, input_result->result);
-  downgrade_uncertain(input_result->result, input.setup.gaps);
+  downgrade_uncertain_findings(input_result->result, input.setup.gaps);
   return input_result;
 }
 
@@ -199,7 +200,8 @@ void InputChecker::report_webhook_refusal(InputResult& input_result) {
   CheckInput webhook_input = input;
   webhook_input.setup = *input.seen_by_webhook;
   if (input.subject->is_object()) webhook_input.holder = {};
-  if (shares_config_map_with_config(*input.subject)) webhook_input.setup.texts = input.setup.texts;
+  if (is_in_same_config_map_as_tempo_yaml(*input.subject))
+    webhook_input.setup.texts = input.setup.texts;
   const auto* file = std::get_if<LooseFile>(&input.subject->asked);
   auto webhook_view = file != nullptr
                           ? evaluator_.evaluate_file(webhook_input, file->text, webhook_input.setup)
@@ -210,7 +212,7 @@ void InputChecker::report_webhook_refusal(InputResult& input_result) {
   // In a scan, the webhook sees exactly the stored contents, so no unknown input can change them.
   const Gaps gaps = options_.tempo.is_stored ? Gaps() : Gaps(input.setup.gaps);
   drop_findings_on_unknown_values(webhook_view, gaps);
-  downgrade_uncertain(webhook_view.result, gaps);
+  downgrade_uncertain_findings(webhook_view.result, gaps);
   // Report only the first refusal that is not suppressed.
   for (ReportedFinding& refusal : webhook_view.result.findings) {
     if (!policy::denies(refusal.finding)) continue;
@@ -223,13 +225,13 @@ void InputChecker::report_webhook_refusal(InputResult& input_result) {
 // Reports a retention that is set in Tempo 3's format, which Tempo 2 ignores. `scan` and the
 // webhook report this on the workload instead. Here it is only a warning, because a file that is
 // not deployed yet deletes nothing.
-void InputChecker::report_unread_retention(InputResult& input_result) const {
+void InputChecker::report_retention_ignored_by_tempo_2(InputResult& input_result) const {
   const CheckInput& input = *input_result.input;
   const auto key = input.holder.keys.find(TextFormat::config);
   if (key == input.holder.keys.end() || options_.tempo.is_stored || options_.is_review()) return;
   for (const TempoContainer& container : input.setup.containers) {
-    auto problem = find_unread_retention(policy_, options_.tempo, input.setup,
-                                         config_text_of(input_result), container);
+    auto problem = find_retention_ignored_by_tempo_2(policy_, options_.tempo, input.setup,
+                                                     config_text_of(input_result), container);
     if (!problem) continue;
     problem->severity = Severity::warning;
     problem->hint = "give 'compactor' and 'backend_worker' the same compaction.block_retention";
@@ -249,7 +251,7 @@ void InputChecker::add_gateway_findings(GatewayFindings gateway_findings, const 
   if (gateway_findings.findings.empty()) return;
   if (!input_result) {
     const Creation& creation = std::get<Creation>(input.subject->asked);
-    input_result = make_config_map_result(input, creation.name, creation.namespace_name);
+    input_result = make_empty_config_map_result(input, creation.name, creation.namespace_name);
   }
   input_result->texts.merge(gateway_findings.texts);
   for (policy::Finding& finding : gateway_findings.findings)
@@ -258,7 +260,7 @@ void InputChecker::add_gateway_findings(GatewayFindings gateway_findings, const 
 
 // Adds the findings that are always enforced, because they do not come from a policy rule: problems
 // in how Helm processes the values, problems with the image, and refusals by the API server.
-void InputChecker::add_subject_findings(InputResult& input_result) const {
+void InputChecker::add_helm_and_api_server_findings(InputResult& input_result) const {
   const Subject& subject = *input_result.input->subject;
   const auto add = [&](const char* rule, const Diagnostic& diagnostic) {
     const policy::Finding finding{
@@ -271,11 +273,11 @@ void InputChecker::add_subject_findings(InputResult& input_result) const {
     for (const Diagnostic& diagnostic : check_image(subject.made.back(), input_result.result))
       add("helm", diagnostic);
   for (const Diagnostic& refusal : subject.refusals)
-    if (add("kubernetes", refusal)) clear_verdict(input_result.result);
+    if (add("kubernetes", refusal)) clear_tempo_verdict_and_patch(input_result.result);
   // Unknown values may invalidate the findings about Helm's processing, too.
   if (!subject.made.empty())
-    downgrade_uncertain(input_result.result, input_result.input->setup.gaps);
-  finalize_impacts(input_result.result, input_result.input->setup, collector_);
+    downgrade_uncertain_findings(input_result.result, input_result.input->setup.gaps);
+  adjust_finding_impacts_to_context(input_result.result, input_result.input->setup, collector_);
 }
 
 }  // namespace tempo_admission::check

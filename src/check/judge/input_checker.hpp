@@ -19,7 +19,8 @@ namespace tempo_admission::check {
 // `policy` and `options` must outlive the checker. Not thread-safe.
 class InputChecker {
  public:
-  InputChecker(const policy::Policy& policy, const CheckOptions& options, OpenGateways gateways)
+  InputChecker(const policy::Policy& policy, const CheckOptions& options,
+               GatewayIsolationChecker gateways)
       : policy_(policy), options_(options), gateways_(std::move(gateways)) {}
 
   // Checks one input. Returns nullopt if there is nothing to report about it, and an error if it
@@ -34,14 +35,14 @@ class InputChecker {
   [[nodiscard]] Result<std::optional<InputResult>> apply_rules(const CheckInput& input);
   [[nodiscard]] Result<InputResult> apply_rules(const CheckInput& input, const LooseFile& file);
   void report_webhook_refusal(InputResult& input_result);
-  void report_unread_retention(InputResult& input_result) const;
+  void report_retention_ignored_by_tempo_2(InputResult& input_result) const;
   void add_gateway_findings(GatewayFindings gateway_findings, const CheckInput& input,
                             std::optional<InputResult>& input_result) const;
-  void add_subject_findings(InputResult& input_result) const;
+  void add_helm_and_api_server_findings(InputResult& input_result) const;
 
   const policy::Policy& policy_;
   const CheckOptions& options_;
-  OpenGateways gateways_;
+  GatewayIsolationChecker gateways_;
   const policy::FindingCollector collector_{policy_.model(), options_.now};
   ObjectEvaluator evaluator_{policy_, options_};
   RenderedObjects stored_;

@@ -62,8 +62,8 @@ BatchResult judge_batch(const Batch& batch, InputChecker& judge, CheckRun& run) 
 // Reports the marker comments that --fix left in one file where the user must finish a fix. Each is
 // added to the nearest result that starts above it. A file may be checked twice, as manifests and
 // as Helm values, and each pass reports only the comments of its own kind.
-void report_unfinished_fixes_in_file(const Batch& first, std::span<BatchResult> batch_results,
-                                     const policy::FindingCollector& collector) {
+void report_leftover_fix_comments_in_file(const Batch& first, std::span<BatchResult> batch_results,
+                                          const policy::FindingCollector& collector) {
   const SourceText& file = *first.source;
   const std::vector<CheckResult*> results = collect_results(batch_results);
   if (results.empty()) return;
@@ -80,30 +80,30 @@ void report_unfinished_fixes_in_file(const Batch& first, std::span<BatchResult> 
 // Splits the results by file, and reports the marker comments that --fix left in each file. The
 // results for a file's operator resources directly follow those for its other objects, and count as
 // part of that file.
-void report_unfinished_fixes(std::span<BatchResult> batch_results,
-                             const policy::FindingCollector& collector) {
+void report_leftover_fix_comments(std::span<BatchResult> batch_results,
+                                  const policy::FindingCollector& collector) {
   while (!batch_results.empty()) {
     const Batch& first = *batch_results.front().batch;
     const auto end = std::ranges::find_if(batch_results, [&](const BatchResult& batch_result) {
       return batch_result.batch->source != first.source &&
              batch_result.batch->kind != Batch::Kind::resources;
     });
-    report_unfinished_fixes_in_file(first, {batch_results.begin(), end}, collector);
+    report_leftover_fix_comments_in_file(first, {batch_results.begin(), end}, collector);
     batch_results = {end, batch_results.end()};
   }
 }
 
 }  // namespace
 
-UnplacedResults judge(const policy::Policy& policy, const CheckOptions& options,
-                      const ResolvedInputs& resolved) {
-  UnplacedResults unplaced{.batch_results = {}, .run = resolved.initial_run};
-  InputChecker checker(policy, options, OpenGateways(policy, options, resolved));
+ResultsBeforeSourceMapping judge(const policy::Policy& policy, const CheckOptions& options,
+                                 const ResolvedInputs& resolved) {
+  ResultsBeforeSourceMapping unplaced{.batch_results = {}, .run = resolved.initial_run};
+  InputChecker checker(policy, options, GatewayIsolationChecker(policy, options, resolved));
   for (const Batch& batch : resolved.batches)
     unplaced.batch_results.push_back(judge_batch(batch, checker, unplaced.run));
 
   const policy::FindingCollector collector(policy.model(), options.now);
-  report_unfinished_fixes(unplaced.batch_results, collector);
+  report_leftover_fix_comments(unplaced.batch_results, collector);
   unplaced.run.endpoints = checker.stored().endpoints();
   report_scrape_problems(policy, options, unplaced.batch_results);
   for (const DuplicateTenant& duplicate : find_duplicate_tenants(policy, resolved.batches))

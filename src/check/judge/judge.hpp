@@ -10,7 +10,8 @@
 
 namespace tempo_admission::check {
 
-[[nodiscard]] UnplacedResults judge(const policy::Policy& policy, const CheckOptions& options,
-                                    const ResolvedInputs& resolved);
+[[nodiscard]] ResultsBeforeSourceMapping judge(const policy::Policy& policy,
+                                               const CheckOptions& options,
+                                               const ResolvedInputs& resolved);
 
 }  // namespace tempo_admission::check

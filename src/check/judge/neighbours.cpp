@@ -29,7 +29,7 @@ using discovery::Link;
 using discovery::ServiceEndpoint;
 using Mismatch = std::optional<Diagnostic>;
 
-std::string describe_consequence(AddressUse use) {
+std::string describe_effect_of_wrong_address(AddressUse use) {
   return use == AddressUse::query ? "every query fails" : "no trace arrives";
 }
 
@@ -64,13 +64,13 @@ bool is_wrong_port(std::int64_t port, AddressUse use, const ServiceEndpoint& end
 // Returns true if a port that the Service does not list may still reach a listener. That is
 // possible if one of its ports is an unresolved variable, or if it has no cluster IP, in which case
 // clients connect directly to the pod, with its sidecars and other receivers.
-bool may_reach_other_listener(std::int64_t port, const ServiceEndpoint& endpoint) {
+bool may_unlisted_port_reach_pod(std::int64_t port, const ServiceEndpoint& endpoint) {
   const bool has_unknown_port = endpoint.targets.contains(0);
   return !endpoint.targets.contains(port) &&
          (has_unknown_port || endpoint.kind >= ServiceEndpoint::Kind::headless);
 }
 
-Mismatch check_port(const Link& link, const ServiceEndpoint& endpoint) {
+Mismatch check_client_port(const Link& link, const ServiceEndpoint& endpoint) {
   constexpr auto subjects = std::to_array({"queries", "OTLP over gRPC", "OTLP over HTTP"});
   const auto [use, port] = std::tie(link.reference.use, link.reference.port);
   if (use > AddressUse::otlp_http || port == 0 || !is_wrong_port(port, use, endpoint)) return {};
@@ -84,28 +84,28 @@ Mismatch check_port(const Link& link, const ServiceEndpoint& endpoint) {
   Diagnostic problem = failing_client_diagnostic(code::manifest_client_port, endpoint,
                                                  in_quotes(endpoint.name) + " does not take " +
                                                      subject + " on port " + std::to_string(port) +
-                                                     ": " + describe_consequence(use),
+                                                     ": " + describe_effect_of_wrong_address(use),
                                                  hint);
-  if (may_reach_other_listener(port, endpoint)) doubt_outage(problem);
+  if (may_unlisted_port_reach_pod(port, endpoint)) doubt_outage(problem);
   return problem;
 }
 
 // Reports a client that uses a Service name from the wrong chart (`tempo` instead of
 // `tempo-distributed`, or the reverse). The client must be in Tempo's namespace, because the name
 // could otherwise refer to a Tempo in another cluster.
-Mismatch check_service_name(const Link& link, const ServiceEndpoint& endpoint) {
+Mismatch check_service_name_matches_chart(const Link& link, const ServiceEndpoint& endpoint) {
   const discovery::AddressReference& client = link.reference;
   if (client.use > AddressUse::otlp_http || endpoint.namespace_name.empty() ||
       client.place.namespace_name != endpoint.namespace_name)
     return {};
-  return diagnostic(
-      code::manifest_client_port, {},
-      "this release has no Service " + in_quotes(endpoint.name) +
-          ", which is a name of Tempo's other chart: " + describe_consequence(client.use),
-      "write " + endpoint.suggested_service);
+  return diagnostic(code::manifest_client_port, {},
+                    "this release has no Service " + in_quotes(endpoint.name) +
+                        ", which is a name of Tempo's other chart: " +
+                        describe_effect_of_wrong_address(client.use),
+                    "write " + endpoint.suggested_service);
 }
 
-Mismatch check_tenant(const Link& link, const ServiceEndpoint& endpoint) {
+Mismatch check_client_sends_tenant_id(const Link& link, const ServiceEndpoint& endpoint) {
   const discovery::AddressReference& client = link.reference;
   const auto target = endpoint.targets.find(client.port);
   const bool has_proxy = target != endpoint.targets.end() && target->second == 0;
@@ -119,7 +119,7 @@ Mismatch check_tenant(const Link& link, const ServiceEndpoint& endpoint) {
   return failing_client_diagnostic(
       code::manifest_client_without_tenant, endpoint,
       "no tenant is sent to " + in_quotes(endpoint.name) +
-          ", which has multitenancy: " + describe_consequence(client.use),
+          ", which has multitenancy: " + describe_effect_of_wrong_address(client.use),
       endpoint.has_tokens ? "name the gateway instead, and log in with a declared token" : header);
 }
 
@@ -137,18 +137,18 @@ Mismatch check_tls(const Link& link, const ServiceEndpoint& endpoint) {
   if (has_tls->second)
     return failing_client_diagnostic(
         code::manifest_client_tls, endpoint,
-        in_quotes(endpoint.name) +
-            " takes only TLS, and the exporter uses none: " + describe_consequence(client.use),
+        in_quotes(endpoint.name) + " takes only TLS, and the exporter uses none: " +
+            describe_effect_of_wrong_address(client.use),
         std::string(is_grpc ? "remove insecure: true" : "write https://") +
             ", and name the certificate's authority in tls.ca_file");
   return failing_client_diagnostic(
       code::manifest_client_tls, endpoint,
       "the exporter starts TLS, and " + in_quotes(endpoint.name) +
-          " has none: " + describe_consequence(client.use),
+          " has none: " + describe_effect_of_wrong_address(client.use),
       is_grpc ? "give the exporter only tls: {insecure: true}, and no https://" : "write http://");
 }
 
-Mismatch check_write_receiver(const Link& link, const ServiceEndpoint& endpoint) {
+Mismatch check_remote_write_receiver_enabled(const Link& link, const ServiceEndpoint& endpoint) {
   if (link.reference.use != AddressUse::remote_write || endpoint.receiver.how_to_enable.empty())
     return {};
   return diagnostic(
@@ -158,7 +158,7 @@ Mismatch check_write_receiver(const Link& link, const ServiceEndpoint& endpoint)
 }
 
 // A trailing slash in the path is accepted, because Prometheus redirects it.
-Mismatch check_write_path(const Link& link, const ServiceEndpoint& endpoint) {
+Mismatch check_remote_write_path(const Link& link, const ServiceEndpoint& endpoint) {
   const std::string& path = link.reference.path;
   if (link.reference.use != AddressUse::remote_write ||
       path.find_first_of("${") != std::string::npos)
@@ -174,7 +174,7 @@ Mismatch check_write_path(const Link& link, const ServiceEndpoint& endpoint) {
                                    : "write the path /api/v1/write");
 }
 
-Mismatch check_headless(const Link& link, const ServiceEndpoint& endpoint) {
+Mismatch check_service_is_headless(const Link& link, const ServiceEndpoint& endpoint) {
   const AddressUse use = link.reference.use;
   std::int64_t pods = 0;
   for (const ServiceEndpoint& candidate : link.endpoints) pods += candidate.pods;
@@ -192,7 +192,7 @@ Mismatch check_headless(const Link& link, const ServiceEndpoint& endpoint) {
             "publishNotReadyAddresses: true");
 }
 
-Mismatch check_ring(const Link& link, const ServiceEndpoint& other) {
+Mismatch check_memberlist_cluster_label(const Link& link, const ServiceEndpoint& other) {
   if (link.reference.use != AddressUse::ring) return {};
   return diagnostic(code::manifest_unlabelled_ring, {},
                     "neither this ring nor that of " + other.name +
@@ -213,11 +213,14 @@ std::string deduplication_key(const Diagnostic& diagnostic) {
 
 std::vector<Diagnostic> find_link_mismatches(const Link& link) {
   std::vector<Diagnostic> mismatches;
-  for (const auto rule : {check_service_name, check_port, check_tenant, check_tls,
-                          check_write_receiver, check_write_path, check_headless, check_ring}) {
+  for (const auto rule :
+       {check_service_name_matches_chart, check_client_port, check_client_sends_tenant_id,
+        check_tls, check_remote_write_receiver_enabled, check_remote_write_path,
+        check_service_is_headless, check_memberlist_cluster_label}) {
     const auto violates_rule = [&](const ServiceEndpoint& endpoint) {
       const bool exists = endpoint.suggested_service.empty();
-      return endpoint.is_known && exists != (rule == check_service_name) && rule(link, endpoint);
+      return endpoint.is_known && exists != (rule == check_service_name_matches_chart) &&
+             rule(link, endpoint);
     };
     if (std::ranges::all_of(link.endpoints, violates_rule))
       mismatches.push_back(rule(link, link.endpoints.front()).value_or(Diagnostic()));
@@ -225,7 +228,7 @@ std::vector<Diagnostic> find_link_mismatches(const Link& link) {
   return mismatches;
 }
 
-CheckResult make_file_result(const Place& place, const std::string& namespace_name) {
+CheckResult make_empty_file_result(const Place& place, const std::string& namespace_name) {
   CheckResult result;
   result.file = place.file;
   result.line = place.line;
@@ -236,14 +239,14 @@ CheckResult make_file_result(const Place& place, const std::string& namespace_na
   return result;
 }
 
-void judge_links(std::span<const Link> links, const std::string& namespace_name,
-                 const policy::FindingCollector& collector, CheckReport& report) {
+void report_network_link_problems(std::span<const Link> links, const std::string& namespace_name,
+                                  const policy::FindingCollector& collector, CheckReport& report) {
   // Several overlays can share a base file, and so repeat its links.
   std::set<std::tuple<std::string, Position, std::string>> seen;
   for (const Link& link : links) {
     const auto& [file, line, unused] = link.reference.place;
     const Position position{line, std::max(link.reference.column, 1U)};
-    CheckResult result = make_file_result(link.reference.place, namespace_name);
+    CheckResult result = make_empty_file_result(link.reference.place, namespace_name);
     for (Diagnostic& diagnostic : find_link_mismatches(link)) {
       if (!seen.emplace(file, position, deduplication_key(diagnostic)).second) continue;
       diagnostic.position = position;

@@ -18,12 +18,14 @@ namespace tempo_admission::check {
 [[nodiscard]] std::vector<Diagnostic> find_link_mismatches(const discovery::Link& link);
 
 // Returns an empty result at `place`, for findings that do not belong to a checked object.
-[[nodiscard]] CheckResult make_file_result(const Place& place, const std::string& namespace_name);
+[[nodiscard]] CheckResult make_empty_file_result(const Place& place,
+                                                 const std::string& namespace_name);
 
 // Checks the links, and adds a result for each location with a finding. The findings have no
 // excerpt and do not quote the address, because it may contain credentials. `namespace_name` is the
 // namespace given to the results.
-void judge_links(std::span<const discovery::Link> links, const std::string& namespace_name,
-                 const policy::FindingCollector& collector, CheckReport& report);
+void report_network_link_problems(std::span<const discovery::Link> links,
+                                  const std::string& namespace_name,
+                                  const policy::FindingCollector& collector, CheckReport& report);
 
 }  // namespace tempo_admission::check

@@ -102,8 +102,8 @@ policy::Finding* find_missing_annotation_finding(CheckResult& result,
 // those findings of the `later` phase that must still be added to `result`. An annotation that both
 // phases miss is reported once, as an error if either phase has one. A denied object is not
 // patched, so annotations that an enforced rule would have added do not count as missing.
-std::vector<policy::Finding> merge_missing_annotations(CheckResult& result,
-                                                       std::vector<policy::Finding> later) {
+std::vector<policy::Finding> deduplicate_missing_annotation_findings(
+    CheckResult& result, std::vector<policy::Finding> later) {
   const bool was_denied = !result.allowed();
   const auto is_error = [](const policy::Finding& finding) {
     return finding.what.severity == Severity::error;
@@ -124,7 +124,7 @@ std::vector<policy::Finding> merge_missing_annotations(CheckResult& result,
 
 // Adds the decision's findings to the result, except those that an earlier phase has reported.
 void add_findings(CheckResult& result, policy::Decision decision) {
-  decision.findings = merge_missing_annotations(result, std::move(decision.findings));
+  decision.findings = deduplicate_missing_annotation_findings(result, std::move(decision.findings));
   // `seen` points into the findings, so the vector must not reallocate.
   result.findings.reserve(result.findings.size() + decision.findings.size());
   std::set<decltype(policy::identity_in_text({}))> seen;
@@ -148,7 +148,7 @@ void add_findings(CheckResult& result, policy::Decision decision) {
   result.suppressed_count = std::max(result.suppressed.size(), decision.suppressed_count);
 }
 
-void store_contents_with_findings(const kube::Object& object, InputResult& input_result) {
+void save_contents_of_keys_with_findings(const kube::Object& object, InputResult& input_result) {
   const auto store = [&](const std::string& key) {
     if (!key.empty()) input_result.texts.try_emplace(key, object.data().find(key).value_or(""));
   };
@@ -168,11 +168,11 @@ void drop_findings_on_replaced_keys(const std::set<std::string>& replaced,
   decision.tempo_version.reset();
 }
 
-UpgradeStart upgrade_start_for_object(const CheckOptions& options,
-                                      const policy::Question& question) {
+PreUpgradeVersion find_pre_upgrade_version_of_object(const CheckOptions& options,
+                                                     const policy::Question& question) {
   if (!is_config_map_or_secret(question.request)) return {};
   const auto label = question.request.object.labels().find(kube::version_label);
-  return find_upgrade_start(
+  return find_pre_upgrade_version(
       options, {question.setup.image_tag, label.value_or(question.setup.version_label)});
 }
 
@@ -189,7 +189,7 @@ bool is_service_or_service_monitor(const Creation* creation) {
 
 void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& question,
                                std::optional<InputResult>& input_result) {
-  UpgradeStart start = upgrade_start_for_object(options_, question);
+  PreUpgradeVersion start = find_pre_upgrade_version_of_object(options_, question);
   policy::Terms terms = question.terms;
   const bool is_admission_review = std::holds_alternative<std::string>(input.subject->asked);
   if (is_admission_review) terms.asker = policy::Asker::api_server;
@@ -220,12 +220,12 @@ void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& 
     input_result->result.patch = decision.patch;
   if (input_result->would_patch.empty()) input_result->would_patch = decision.would_patch;
   add_findings(input_result->result, std::move(decision));
-  store_contents_with_findings(request.object, *input_result);
+  save_contents_of_keys_with_findings(request.object, *input_result);
 }
 
 // Returns true if the object only duplicates another rendered object, which is checked instead.
-bool ObjectEvaluator::is_rendered_copy(const CheckInput& input,
-                                       const kube::AdmissionRequest& request) const {
+bool ObjectEvaluator::is_copy_of_another_config_map(const CheckInput& input,
+                                                    const kube::AdmissionRequest& request) const {
   return std::holds_alternative<Creation>(input.subject->asked) &&
          is_copy(policy_, {.request = request, .holder = input.holder});
 }
@@ -237,9 +237,10 @@ Result<std::optional<InputResult>> ObjectEvaluator::evaluate_object(const CheckI
   std::optional<InputResult> input_result;
   for (const kube::Phase phase : {kube::Phase::mutate, kube::Phase::validate}) {
     if (phase != options_.phase.value_or(phase)) continue;
-    const auto request = creation ? reader_.read(*creation, json) : reader_.read_review(json);
+    const auto request =
+        creation ? reader_.read(*creation, json) : reader_.read_admission_review(json);
     if (!request) return tl::unexpected(request.error());
-    if (is_rendered_copy(input, *request)) break;
+    if (is_copy_of_another_config_map(input, *request)) break;
     evaluate(input,
              {.request = *request, .phase = phase, .setup = input.setup, .terms = options_.tempo},
              input_result);
@@ -271,7 +272,8 @@ Result<InputResult> ObjectEvaluator::evaluate_file(const CheckInput& input, std:
   return std::move(input_result).value_or(empty_result(input, *request));
 }
 
-std::optional<InputResult> ObjectEvaluator::result_without_rules(const CheckInput& input) {
+std::optional<InputResult> ObjectEvaluator::make_result_for_unselected_object(
+    const CheckInput& input) {
   const auto request = reader_.read(*input.subject);
   if (!request) return std::nullopt;
   const bool may_belong_to_tempo = discovery::says_tempo(request->name) ||

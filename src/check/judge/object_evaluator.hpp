@@ -36,11 +36,12 @@ class ObjectEvaluator {
 
   // Returns an empty result for an object that no rule selects. Returns nullopt if the object
   // cannot be read, or if a search found it and it seems unrelated to Tempo.
-  [[nodiscard]] std::optional<InputResult> result_without_rules(const CheckInput& input);
+  [[nodiscard]] std::optional<InputResult> make_result_for_unselected_object(
+      const CheckInput& input);
 
  private:
-  [[nodiscard]] bool is_rendered_copy(const CheckInput& input,
-                                      const kube::AdmissionRequest& request) const;
+  [[nodiscard]] bool is_copy_of_another_config_map(const CheckInput& input,
+                                                   const kube::AdmissionRequest& request) const;
   void evaluate(const CheckInput& input, const policy::Question& question,
                 std::optional<InputResult>& input_result);
 

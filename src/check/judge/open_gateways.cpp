@@ -45,7 +45,7 @@ std::string nginx_config_of(const kube::Object& config_map) {
 
 // Returns the subject's `Creation` if its JSON contains `word`, and otherwise null. This cheap test
 // avoids parsing most objects.
-const Creation* creation_containing_text(const Subject& subject, std::string_view word) {
+const Creation* find_create_request_containing_text(const Subject& subject, std::string_view word) {
   const auto* const creation = std::get_if<Creation>(&subject.asked);
   return creation != nullptr && creation->object.find(word) != std::string::npos ? creation
                                                                                  : nullptr;
@@ -70,7 +70,8 @@ bool refers_to_tempo(const std::string& config, const ResolvedInstallation& temp
 }
 
 // Removes the installations that do not satisfy `predicate`, unless that would remove all of them.
-void keep_matching_if_any(std::vector<const ResolvedInstallation*>& tempos, const auto& predicate) {
+void filter_unless_none_match(std::vector<const ResolvedInstallation*>& tempos,
+                              const auto& predicate) {
   if (std::ranges::any_of(tempos, predicate))
     std::erase_if(tempos, [&](const ResolvedInstallation* tempo) { return !predicate(tempo); });
 }
@@ -95,7 +96,7 @@ Diagnostic no_multitenancy_diagnostic(const std::string& missing) {
 
 }  // namespace
 
-std::vector<std::string> config_maps_mounted_with_tokens(const kube::Object& workload) {
+std::vector<std::string> config_maps_of_workload_with_token_secret(const kube::Object& workload) {
   std::vector<std::string> names;
   bool has_tokens = false;
   for (const auto& [unused, volume] : workload.json()["spec"]["template"]["spec"]["volumes"]) {
@@ -110,21 +111,22 @@ bool is_token_gateway(const kube::Object& config_map) {
   return helm::is_token_gateway(nginx_config_of(config_map), helm::Passwords::unknown);
 }
 
-OpenGateways::OpenGateways(const policy::Policy& policy, const CheckOptions& options,
-                           const ResolvedInputs& resolved)
+GatewayIsolationChecker::GatewayIsolationChecker(const policy::Policy& policy,
+                                                 const CheckOptions& options,
+                                                 const ResolvedInputs& resolved)
     : policy_(policy), options_(options), resolved_(resolved) {
   for (const Subject& subject : resolved.subjects) {
     const Creation* const creation =
-        creation_containing_text(subject, helm::tokens_password_secret);
+        find_create_request_containing_text(subject, helm::tokens_password_secret);
     if (creation == nullptr) continue;
     kube::JsonReader reader;
     const kube::Object workload(reader.read({creation->object, 0}).value_or(kube::JsonValue()));
-    for (auto& name : config_maps_mounted_with_tokens(workload))
+    for (auto& name : config_maps_of_workload_with_token_secret(workload))
       config_maps_with_tokens_.emplace(creation->namespace_name, std::move(name));
   }
 }
 
-GatewayFindings OpenGateways::check(const Subject& subject, const InputGroup& group) {
+GatewayFindings GatewayIsolationChecker::check(const Subject& subject, const InputGroup& group) {
   if (subject.made.empty() || subject.made.front().kind != helm::TenantFile::Kind::gateway)
     return check_config_map(subject);
   const helm::TenantFile& gateway = subject.made.front();
@@ -142,8 +144,8 @@ GatewayFindings OpenGateways::check(const Subject& subject, const InputGroup& gr
   return result;
 }
 
-GatewayFindings OpenGateways::check_config_map(const Subject& subject) {
-  const Creation* const creation = creation_containing_text(subject, nginx_key);
+GatewayFindings GatewayIsolationChecker::check_config_map(const Subject& subject) {
+  const Creation* const creation = find_create_request_containing_text(subject, nginx_key);
   if (creation == nullptr || creation->kind != "ConfigMap") return {};
   kube::JsonReader reader;
   const kube::Object object(reader.read({creation->object, 0}).value_or(kube::JsonValue()));
@@ -158,7 +160,7 @@ GatewayFindings OpenGateways::check_config_map(const Subject& subject) {
     const std::string namespace_name = tempo->namespace_name();
     return !namespace_name.empty() && namespace_name != creation->namespace_name;
   });
-  keep_matching_if_any(upstreams, [&](const ResolvedInstallation* tempo) {
+  filter_unless_none_match(upstreams, [&](const ResolvedInstallation* tempo) {
     return refers_to_tempo(config, *tempo);
   });
   GatewayFindings result{.texts = {{nginx_key, config}}};
@@ -172,14 +174,15 @@ GatewayFindings OpenGateways::check_config_map(const Subject& subject) {
 // Returns the installations that the gateway may forward to: all whose containers or tempo.yaml are
 // known. Returns none if `nginx_config` lacks the tempo-tenants chart's rules, because such a
 // gateway fails to isolate tenants however Tempo is configured.
-OpenGateways::Tempos OpenGateways::find_upstream_tempos(const std::string& nginx_config) {
+GatewayIsolationChecker::Tempos GatewayIsolationChecker::find_upstream_tempos(
+    const std::string& nginx_config) {
   if (!helm::has_gateway_rules(nginx_config)) return {};
   if (!tempos_) {
-    std::vector<ResolvedInstallation> parts = collect_installation_parts(policy_, resolved_);
+    std::vector<ResolvedInstallation> parts = collect_partial_installations(policy_, resolved_);
     // Also include the installations for which only the containers are known, and no file.
     for (const discovery::Installation* installation : options_.installations)
       if (!installation->readers.empty()) parts.push_back({*installation});
-    tempos_ = join_parts(policy_, options_.tempo, std::move(parts)).tempos;
+    tempos_ = merge_partial_installations(policy_, options_.tempo, std::move(parts)).tempos;
   }
   Tempos upstreams;
   for (const ResolvedInstallation& resolved : *tempos_)
@@ -191,12 +194,12 @@ OpenGateways::Tempos OpenGateways::find_upstream_tempos(const std::string& nginx
 
 // The gateway may forward to any of `upstreams`, so the finding is an error only if all of them
 // lack multitenancy.
-Diagnostics OpenGateways::check_multitenancy(const Tempos& upstreams) const {
+Diagnostics GatewayIsolationChecker::check_multitenancy(const Tempos& upstreams) const {
   std::optional<std::string> missing;
   bool any_is_multitenant = false;
   for (const ResolvedInstallation* tempo : upstreams) {
-    const auto tenancy =
-        policy::multitenancy_of(policy_, setup_with_version(policy_, options_.tempo, *tempo));
+    const auto tenancy = policy::multitenancy_of(
+        policy_, setup_with_chosen_tempo_version(policy_, options_.tempo, *tempo));
     any_is_multitenant |= tenancy.is_on;
     if (!tenancy.is_on && missing.value_or("").empty()) missing = tenancy.missing;
   }

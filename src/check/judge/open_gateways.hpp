@@ -23,7 +23,7 @@ namespace tempo_admission::check {
 
 // If the workload mounts the Secret with the declared tokens' passwords, returns the names of the
 // ConfigMaps that it mounts. Otherwise returns an empty list.
-[[nodiscard]] std::vector<std::string> config_maps_mounted_with_tokens(
+[[nodiscard]] std::vector<std::string> config_maps_of_workload_with_token_secret(
     const kube::Object& workload);
 // Returns true if the ConfigMap's nginx.conf alone shows that it is for a gateway that accepts the
 // declared tokens.
@@ -35,10 +35,10 @@ struct GatewayFindings {
 };
 
 // The constructor's arguments must outlive this object. Not thread-safe.
-class OpenGateways {
+class GatewayIsolationChecker {
  public:
-  OpenGateways(const policy::Policy& policy, const CheckOptions& options,
-               const ResolvedInputs& resolved);
+  GatewayIsolationChecker(const policy::Policy& policy, const CheckOptions& options,
+                          const ResolvedInputs& resolved);
 
   // Checks `subject` if it configures a gateway that accepts the declared tokens. For a gateway in
   // Helm values, only Tempo's multitenancy is checked, because `subject` already has the findings

@@ -33,7 +33,7 @@ bool has_zero_rate_limit(const TenantLimits& limits, const std::string& tenant) 
 // Returns text to append to a hint, which shows how to block undeclared tenants with a "*" entry of
 // rate 0. Returns "" if that does not apply. The entry repeats the current retention, because a
 // tenant's entry does not inherit it.
-std::string hint_to_block_undeclared(const TenantLimits& limits) {
+std::string hint_to_block_undeclared_tenants(const TenantLimits& limits) {
   const Limit& retention = limits.of("*", "compaction.block_retention");
   if (limits.installation.mounted_limits.empty() || retention.size == 0 ||
       has_zero_rate_limit(limits, "*"))
@@ -43,7 +43,7 @@ std::string hint_to_block_undeclared(const TenantLimits& limits) {
          retention.text + "}}}}";
 }
 
-Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limits) {
+Diagnostic provisioning_flaw_diagnostic(const ProvisioningFlaw& flaw, const TenantLimits& limits) {
   using enum ProvisioningFlaw::Kind;
   const std::string any_pod = ": any pod can read and write every tenant without a token";
   switch (flaw.kind) {
@@ -57,7 +57,7 @@ Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limit
       return diagnostic(
           code::manifest_no_network_policy, {}, "Tempo has no NetworkPolicy" + any_pod,
           "set 'networkPolicy.enabled' to true for tempo-tenants once all clients use the gateway" +
-              hint_to_block_undeclared(limits));
+              hint_to_block_undeclared_tenants(limits));
     case unselected_pods:
       return diagnostic(
           code::manifest_no_network_policy, {}, "no NetworkPolicy selects Tempo's pods" + any_pod,
@@ -74,17 +74,18 @@ Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limit
                         "expose only the gateway, with gateway.ingress or gateway.service.type, "
                         "and move the clients there");
     case frozen_limits:
-      return check::sub_path_limits_diagnostic(flaw.name);
+      return check::overrides_mounted_with_sub_path_diagnostic(flaw.name);
     case unread_limits:
       break;
   }
-  return check::unread_limits_diagnostic(flaw.name);
+  return check::unused_overrides_config_map_diagnostic(flaw.name);
 }
 
 // Adds `problem` once for all of `teams`, with their names in the message, because they share its
 // cause. Teams for which the policy suppresses it are listed in a second diagnostic.
-void report_for_teams(const std::vector<std::string>& teams, Diagnostic problem,
-                      const policy::FindingCollector& collector, Diagnostics& diagnostics) {
+void report_once_for_all_tenants(const std::vector<std::string>& teams, Diagnostic problem,
+                                 const policy::FindingCollector& collector,
+                                 Diagnostics& diagnostics) {
   std::map<bool, std::vector<std::string>> by_suppression;
   for (const std::string& team : teams) {
     problem.tenant_name = team;
@@ -97,8 +98,9 @@ void report_for_teams(const std::vector<std::string>& teams, Diagnostic problem,
   }
 }
 
-void check_teams(const auto& declared, const TenantLimits& limits,
-                 const policy::FindingCollector& collector, Diagnostics& diagnostics) {
+void check_limits_of_declared_tenants(const auto& declared, const TenantLimits& limits,
+                                      const policy::FindingCollector& collector,
+                                      Diagnostics& diagnostics) {
   const bool has_hints = limits.sends_retry_hints && limits.omitted.contains(retry_field);
   std::vector<std::string> stopped;
   std::vector<std::string> without_hint;
@@ -109,14 +111,14 @@ void check_teams(const auto& declared, const TenantLimits& limits,
     else if (has_hints && !limits.of(name, retry_field).uninherited_default.empty())
       without_hint.push_back(name);
   }
-  report_for_teams(
+  report_once_for_all_tenants(
       stopped,
       diagnostic(code::manifest_team_without_rate, {},
                  "every span is refused, because a tenant without an entry gets the rate 0",
                  "set a rate and a burst in limits.common; a tenant of the list 'tenants' also "
                  "needs an entry in limits.otherTenants"),
       collector, diagnostics);
-  report_for_teams(
+  report_once_for_all_tenants(
       without_hint,
       diagnostic(
           code::manifest_no_retry_hint, {},
@@ -127,14 +129,14 @@ void check_teams(const auto& declared, const TenantLimits& limits,
 
 }  // namespace
 
-Diagnostic sub_path_limits_diagnostic(const std::string& config_map) {
+Diagnostic overrides_mounted_with_sub_path_diagnostic(const std::string& config_map) {
   return diagnostic(
       code::configmap_overrides_not_read, {},
       "Tempo sees no change of these limits until it restarts: it mounts them with subPath",
       "mount the ConfigMap " + in_quotes(config_map) + " as a directory");
 }
 
-Diagnostic unread_limits_diagnostic(const std::string& config_map) {
+Diagnostic unused_overrides_config_map_diagnostic(const std::string& config_map) {
   return diagnostic(code::configmap_overrides_not_read, {},
                     "no Tempo reads the limits in the ConfigMap " + in_quotes(config_map) +
                         ": no team gets its rates or its retention",
@@ -159,14 +161,14 @@ std::vector<InstallationFinding> check_provisioning(const policy::Policy& policy
     };
     const TenantLimits limits = compute_tenant_limits(policy, options.tempo, resolved);
     for (const ProvisioningFlaw& flaw : provisioning.flaws) {
-      Diagnostic problem = describe_flaw(flaw, limits);
+      Diagnostic problem = provisioning_flaw_diagnostic(flaw, limits);
       problem.offending_value = flaw.name;
       add(flaw.place, std::move(problem));
     }
     if (provisioning.declarations.empty()) continue;
     Diagnostics diagnostics;
-    check_teams(declared_tenants(resolved, installations), limits,
-                {policy.model(), options.now, namespace_name}, diagnostics);
+    check_limits_of_declared_tenants(declared_tenants(resolved, installations), limits,
+                                     {policy.model(), options.now, namespace_name}, diagnostics);
     for (Diagnostic& problem : diagnostics)
       add(provisioning.declarations.front(), std::move(problem));
   }

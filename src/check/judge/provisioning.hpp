@@ -26,9 +26,9 @@ struct InstallationFinding {
     const ResolvedInstallations& installations);
 
 // Returns the diagnostic for an overrides file that is mounted with subPath, and so never reloaded.
-[[nodiscard]] Diagnostic sub_path_limits_diagnostic(const std::string& config_map);
+[[nodiscard]] Diagnostic overrides_mounted_with_sub_path_diagnostic(const std::string& config_map);
 
 // Returns the diagnostic for an overrides ConfigMap that no Tempo in its namespace reads.
-[[nodiscard]] Diagnostic unread_limits_diagnostic(const std::string& config_map);
+[[nodiscard]] Diagnostic unused_overrides_config_map_diagnostic(const std::string& config_map);
 
 }  // namespace tempo_admission::check

@@ -48,16 +48,16 @@ std::string describe_scraper(const ScrapeTarget& target) {
 }
 
 // Whether the object that configures a target is also needed to scrape other pods.
-enum class NeededElsewhere : bool { no, yes };
+enum class NeededForOtherPods : bool { no, yes };
 
 // Returns advice on how to remove the scrape `target` without also removing the scrape `other`.
 std::string hint_to_remove_scrape(const ScrapeTarget& target, const ScrapeTarget& other,
-                                  const ScrapeObject& owner, NeededElsewhere needed) {
+                                  const ScrapeObject& owner, NeededForOtherPods needed) {
   const std::string source = kind_and_name(*target.source);
   if (target.mechanism == Mechanism::pod_annotations)
     return "remove prometheus.io/scrape from the pods of " + source;
   if (target.is_by_monitor())
-    return needed == NeededElsewhere::yes
+    return needed == NeededForOtherPods::yes
                ? "narrow the selector of " + source + ", so that it leaves out " +
                      (target.service != nullptr ? kind_and_name(*target.service)
                                                 : "the pods of " + kind_and_name(owner))
@@ -142,7 +142,7 @@ struct ScrapedPods {
 };
 
 // An indexed set of either Services or monitors. It does not own them.
-class SelectingObjects {
+class ServiceOrMonitorIndex {
  public:
   void add(const ScrapeObject& object) {
     objects_.push_back(&object);
@@ -151,7 +151,8 @@ class SelectingObjects {
 
   // Returns the Services or monitors in this set whose selector may match `object`. For a workload,
   // the labels of its pods are matched.
-  [[nodiscard]] std::vector<const ScrapeObject*> candidates_for(const ScrapeObject& object) const {
+  [[nodiscard]] std::vector<const ScrapeObject*> find_possible_selectors_of(
+      const ScrapeObject& object) const {
     const kube::Object selected = object.is_workload() ? object.pod() : object.object;
     std::vector<const ScrapeObject*> candidates;
     for (const std::size_t id :
@@ -217,29 +218,30 @@ class ScrapeChecker {
     for (const ScrapeObject* object : objects) {
       if (object->is_workload() || workload_counts_.contains(object)) continue;
       if (!results_by_object_.at(object)->input_results.empty() ||
-          policy::is_recognized(policy_, object->object))
-        pod_groups.push_back({object, scrape_targets_via_service(
-                                          *object, nullptr, monitors_.candidates_for(*object))});
+          policy::is_recognized_as_tempo_object(policy_, object->object))
+        pod_groups.push_back(
+            {object, scrape_targets_via_service(*object, nullptr,
+                                                monitors_.find_possible_selectors_of(*object))});
     }
     return pod_groups;
   }
 
   ScrapedPods collect_workload_targets(const ScrapeObject& workload, const ServedMetrics& served) {
     std::vector<ScrapeTarget> targets =
-        direct_scrape_targets(workload, monitors_.candidates_for(workload));
-    for (const ScrapeObject* service : services_.candidates_for(workload)) {
+        scrape_targets_without_service(workload, monitors_.find_possible_selectors_of(workload));
+    for (const ScrapeObject* service : services_.find_possible_selectors_of(workload)) {
       if (!selects_pods(*service, workload)) continue;
       ++workload_counts_[service];
-      std::ranges::move(
-          scrape_targets_via_service(*service, &workload, monitors_.candidates_for(*service)),
-          std::back_inserter(targets));
+      std::ranges::move(scrape_targets_via_service(*service, &workload,
+                                                   monitors_.find_possible_selectors_of(*service)),
+                        std::back_inserter(targets));
     }
     ScrapedPods pods{&workload};
     for (ScrapeTarget& target : targets) {
       auto problem =
-          served.is_target_of(target) ? check_scrape_target(target, served) : std::nullopt;
+          served.is_intended_target_of(target) ? check_scrape_target(target, served) : std::nullopt;
       if (problem)
-        report_scrape(target, workload, *std::move(problem));
+        report_scrape_problem(target, workload, *std::move(problem));
       else
         pods.targets.push_back(std::move(target));
     }
@@ -264,9 +266,9 @@ class ScrapeChecker {
     if (first.source == second.source) return same_monitor_duplicate_diagnostic(first, second);
     if (!needed_sources_.contains(second.source))
       return duplicate_scrape_diagnostic(
-          first, second, hint_to_remove_scrape(second, first, owner, NeededElsewhere::no));
+          first, second, hint_to_remove_scrape(second, first, owner, NeededForOtherPods::no));
     const auto needed =
-        needed_sources_.count(first.source) > 1 ? NeededElsewhere::yes : NeededElsewhere::no;
+        needed_sources_.count(first.source) > 1 ? NeededForOtherPods::yes : NeededForOtherPods::no;
     return duplicate_scrape_diagnostic(first, second,
                                        hint_to_remove_scrape(first, second, owner, needed));
   }
@@ -278,11 +280,13 @@ class ScrapeChecker {
             return candidate.port == target.port && candidate.path == target.path;
           });
       if (&first != &target)
-        report_scrape(target, *pods.owner, diagnose_duplicate_scrape(first, target, *pods.owner));
+        report_scrape_problem(target, *pods.owner,
+                              diagnose_duplicate_scrape(first, target, *pods.owner));
     }
   }
 
-  void report_scrape(const ScrapeTarget& target, const ScrapeObject& owner, Diagnostic problem) {
+  void report_scrape_problem(const ScrapeTarget& target, const ScrapeObject& owner,
+                             Diagnostic problem) {
     const ScrapeObject& holder = target.service != nullptr ? *target.service : owner;
     if (!reported_hints_.emplace(&holder, problem.hint).second) return;
     GroupResult& group_result = *results_by_object_.at(&holder);
@@ -306,8 +310,8 @@ class ScrapeChecker {
   std::deque<ScrapeObject> objects_;
   std::set<std::tuple<std::string, std::string, std::string>> names_;
   std::map<const ScrapeObject*, GroupResult*> results_by_object_;
-  SelectingObjects monitors_;
-  SelectingObjects services_;
+  ServiceOrMonitorIndex monitors_;
+  ServiceOrMonitorIndex services_;
   std::map<std::string, Objects> namespaces_;  // the Services and workloads of each namespace
   std::map<const ScrapeObject*, std::size_t> workload_counts_;  // by Service
   // The objects that configure a scrape that should be kept, once for each group of pods.

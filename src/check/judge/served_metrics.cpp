@@ -50,7 +50,8 @@ ServedMetrics metrics_served_by_container(const discovery::Installation& tempo,
   }
   // If config/closed-port tells the user to change this port, treat the port as unknown. Otherwise
   // another hint could tell them to scrape a port that is about to change.
-  const bool must_change_port = tempo::fixed_http_port(reader.process).value_or(number) != number;
+  const bool must_change_port =
+      tempo::http_port_hard_coded_by_chart(reader.process).value_or(number) != number;
   if (number > 0 && !must_change_port) served.port = number;
 
   served.has_tls = has_certificate(config);
@@ -62,7 +63,7 @@ ServedMetrics metrics_served_by_container(const discovery::Installation& tempo,
 // In a pod with a sidecar, any port could be the sidecar's, because ports need not be declared.
 // Only Tempo's configured port and its defaults then count. Linkerd's proxy is recognized by its
 // port, because it is injected and does not appear in the pod template.
-bool ServedMetrics::is_target_of(const ScrapeTarget& target) const {
+bool ServedMetrics::is_intended_target_of(const ScrapeTarget& target) const {
   constexpr std::int64_t gossip = 7946;
   constexpr std::int64_t linkerd_proxy = 4191;
   if (!target.path.ends_with("/metrics") || target.port == linkerd_proxy) return false;

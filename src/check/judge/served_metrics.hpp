@@ -18,7 +18,7 @@ struct ServedMetrics {
   // Returns true if the scrape is meant for Tempo's metrics. Returns false if another container in
   // the pod may answer it. A scrape of the gossip port through Service annotations is excluded too,
   // because service/scrapes-memberlist already reports it.
-  [[nodiscard]] bool is_target_of(const ScrapeTarget& target) const;
+  [[nodiscard]] bool is_intended_target_of(const ScrapeTarget& target) const;
 
   friend bool operator==(const ServedMetrics&, const ServedMetrics&) = default;
 };

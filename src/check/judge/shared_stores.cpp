@@ -28,7 +28,7 @@ namespace {
 // Limits the work, because each comparison parses the files of both installations.
 constexpr std::size_t max_compared_sharers = 8;
 
-const std::string& address_of(const StoreUser& user) {
+const std::string& store_address_of(const TraceStoreUser& user) {
   return user.store.address;
 }
 
@@ -36,7 +36,7 @@ const std::string& address_of(const StoreUser& user) {
 // directory contains the other's, they are assumed to run in one cluster. They then share the store
 // unless they have the same name and namespace, which makes them variants of one installation.
 // Otherwise they may run in different clusters, so the address must not be a cluster-local Service.
-bool really_share_store(const StoreUser& user, const StoreUser& other) {
+bool share_same_trace_store(const TraceStoreUser& user, const TraceStoreUser& other) {
   const ResolvedInstallation& a = *user.tempo;
   const ResolvedInstallation& b = *other.tempo;
   if (!discovery::are_in_nested_directories(a.installation.place.file, b.installation.place.file))
@@ -46,7 +46,7 @@ bool really_share_store(const StoreUser& user, const StoreUser& other) {
 
 }  // namespace
 
-std::string StoreUser::name() const {
+std::string TraceStoreUser::name() const {
   const std::string& installation_name = tempo->installation.name;
   const std::string namespace_name = tempo->namespace_name();
   if (installation_name.empty()) return "the one in " + tempo->installation.place.file;
@@ -54,32 +54,33 @@ std::string StoreUser::name() const {
                                           : namespace_name + '/' + installation_name);
 }
 
-std::optional<StoreUser> resolve_store_user(const policy::Policy& policy,
-                                            const CheckOptions& options,
-                                            const ResolvedInstallation& resolved) {
-  policy::Setup setup = setup_with_version(policy, options.tempo, resolved);
+std::optional<TraceStoreUser> resolve_trace_store_user(const policy::Policy& policy,
+                                                       const CheckOptions& options,
+                                                       const ResolvedInstallation& resolved) {
+  policy::Setup setup = setup_with_chosen_tempo_version(policy, options.tempo, resolved);
   auto store = policy::find_trace_store(policy, setup, resolved.namespace_name());
   if (!store) return std::nullopt;
-  return StoreUser{&resolved, std::move(setup), *std::move(store)};
+  return TraceStoreUser{&resolved, std::move(setup), *std::move(store)};
 }
 
-StoreUsers::StoreUsers(const policy::Policy& policy, const CheckOptions& options,
-                       std::span<const ResolvedInstallation> tempos)
+TraceStoreUserIndex::TraceStoreUserIndex(const policy::Policy& policy, const CheckOptions& options,
+                                         std::span<const ResolvedInstallation> tempos)
     : is_one_cluster_(options.tempo.is_stored) {
   for (const ResolvedInstallation& resolved : tempos)
-    if (auto store_user = resolve_store_user(policy, options, resolved))
+    if (auto store_user = resolve_trace_store_user(policy, options, resolved))
       users_.push_back(*std::move(store_user));
-  std::ranges::stable_sort(users_, {}, address_of);
+  std::ranges::stable_sort(users_, {}, store_address_of);
 }
 
-std::vector<const StoreUser*> StoreUsers::users_endangered_by(const StoreUser& user) const {
-  std::vector<const StoreUser*> endangered;
+std::vector<const TraceStoreUser*> TraceStoreUserIndex::find_users_losing_traces_to(
+    const TraceStoreUser& user) const {
+  std::vector<const TraceStoreUser*> endangered;
   if (!user.store.deletes_old_traces) return endangered;
   std::set<std::string_view> seen{user.store.retentions};
-  for (const StoreUser& other :
-       std::ranges::equal_range(users_, address_of(user), {}, address_of)) {
+  for (const TraceStoreUser& other :
+       std::ranges::equal_range(users_, store_address_of(user), {}, store_address_of)) {
     if (seen.contains(other.store.retentions) ||
-        !(is_one_cluster_ || really_share_store(user, other)))
+        !(is_one_cluster_ || share_same_trace_store(user, other)))
       continue;
     seen.insert(other.store.retentions);
     endangered.push_back(&other);
@@ -93,11 +94,11 @@ std::vector<InstallationFinding> find_storage_conflicts(
     std::span<const ResolvedInstallation> tempos) {
   std::vector<InstallationFinding> findings;
   if (tempos.size() < 2) return findings;
-  const StoreUsers users(policy, options, tempos);
-  for (const StoreUser& user : users.all()) {
+  const TraceStoreUserIndex users(policy, options, tempos);
+  for (const TraceStoreUser& user : users.all()) {
     const std::string namespace_name = user.tempo->namespace_name();
     if (policy::exempts_namespace(policy, namespace_name)) continue;
-    for (const StoreUser* other : users.users_endangered_by(user)) {
+    for (const TraceStoreUser* other : users.find_users_losing_traces_to(user)) {
       const policy::Change pair{
           .before = other->setup, .after = user.setup, .writer = user.tempo->writer()};
       auto diagnostic = policy::check_shared_storage(policy, pair, other->name());

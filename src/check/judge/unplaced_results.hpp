@@ -36,7 +36,7 @@ struct BatchResult {
 };
 
 // Points into the `ResolvedInputs`, which must outlive it.
-struct UnplacedResults {
+struct ResultsBeforeSourceMapping {
   std::vector<BatchResult> batch_results;
   CheckRun run;  // everything except `report.results`
 };

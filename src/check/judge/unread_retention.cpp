@@ -17,10 +17,11 @@
 
 namespace tempo_admission::check {
 
-std::optional<Diagnostic> find_unread_retention(const policy::Policy& policy,
-                                                const policy::Terms& terms,
-                                                const policy::Setup& setup, std::string_view config,
-                                                const TempoContainer& container) {
+std::optional<Diagnostic> find_retention_ignored_by_tempo_2(const policy::Policy& policy,
+                                                            const policy::Terms& terms,
+                                                            const policy::Setup& setup,
+                                                            std::string_view config,
+                                                            const TempoContainer& container) {
   if (terms.upgraded_from || container.is_scaled_to_zero() ||
       config.find("backend_worker") == std::string_view::npos)
     return std::nullopt;
@@ -31,7 +32,8 @@ std::optional<Diagnostic> find_unread_retention(const policy::Policy& policy,
                                 .containers = {container}};
   if (const policy::Text* tenants = setup.text(policy::TextFormat::overrides))
     container_setup.texts.push_back(*tenants);
-  return policy::check_unread_retention(policy, container_setup, code::scan_unread_retention);
+  return policy::check_for_ignored_retention_setting(policy, container_setup,
+                                                     code::scan_unread_retention);
 }
 
 }  // namespace tempo_admission::check

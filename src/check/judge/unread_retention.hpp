@@ -14,10 +14,8 @@ namespace tempo_admission::check {
 
 // Returns scan/unread-retention if `container` deletes traces earlier than the tempo.yaml `config`
 // specifies. `setup` provides the Tempo version and the overrides file.
-[[nodiscard]] std::optional<Diagnostic> find_unread_retention(const policy::Policy& policy,
-                                                              const policy::Terms& terms,
-                                                              const policy::Setup& setup,
-                                                              std::string_view config,
-                                                              const TempoContainer& container);
+[[nodiscard]] std::optional<Diagnostic> find_retention_ignored_by_tempo_2(
+    const policy::Policy& policy, const policy::Terms& terms, const policy::Setup& setup,
+    std::string_view config, const TempoContainer& container);
 
 }  // namespace tempo_admission::check

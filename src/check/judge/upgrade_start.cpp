@@ -13,16 +13,16 @@
 
 namespace tempo_admission::check {
 
-UpgradeStart find_upgrade_start(const CheckOptions& options,
-                                std::initializer_list<std::string_view> version_names) {
+PreUpgradeVersion find_pre_upgrade_version(const CheckOptions& options,
+                                           std::initializer_list<std::string_view> version_names) {
   const auto& from_options = options.tempo.upgraded_from;
   if (!from_options || !options.tempo.version) return {from_options, {}};
-  std::optional<UpgradeStart> already_upgraded;
+  std::optional<PreUpgradeVersion> already_upgraded;
   for (const std::string_view name : version_names) {
     using Fit = tempo::ParsedVersion::Fit;
     const auto release = tempo::parse_version(name);
     if (!release) continue;
-    UpgradeStart start{
+    PreUpgradeVersion start{
         release->fit == Fit::newer ? newest_patch_of(release->version) : release->version,
         release->fit == Fit::known ? "" : tempo::release_of(name)};
     if (start.version >= options.tempo.version->version)
@@ -33,7 +33,7 @@ UpgradeStart find_upgrade_start(const CheckOptions& options,
       return start;
   }
   return already_upgraded && !options.names_running_version ? *already_upgraded
-                                                            : UpgradeStart{from_options, {}};
+                                                            : PreUpgradeVersion{from_options, {}};
 }
 
 void mark_already_upgraded(const CheckOptions& options, CheckReport& report) {

@@ -18,7 +18,7 @@ namespace tempo_admission::check {
 // since 3.1 no longer move that tag.
 inline constexpr tempo::Version version_of_latest = tempo::Version::v3_0;
 
-struct UpgradeStart {
+struct PreUpgradeVersion {
   std::optional<tempo::Version> version;  // nullopt if no upgrade is planned
   // If the running Tempo is a release that this program does not support, its version, such as
   // "2.3". `version` is then only an approximation.
@@ -29,7 +29,7 @@ struct UpgradeStart {
 // version label, with the more reliable one first. The first name below the upgrade's target is
 // used, or else the first valid one. If the user gave the running version with --tempo-version, the
 // names can only add its patch number.
-[[nodiscard]] UpgradeStart find_upgrade_start(
+[[nodiscard]] PreUpgradeVersion find_pre_upgrade_version(
     const CheckOptions& options, std::initializer_list<std::string_view> version_names);
 
 // Marks the results that already run the upgrade's target version or a newer one. The upgrade does

@@ -23,7 +23,7 @@
 namespace tempo_admission::check {
 namespace {
 
-BoundedLimit to_bounded_limit(std::string_view path, const Limit& limit) {
+LimitWithPolicyBounds to_limit_table_cell(std::string_view path, const Limit& limit) {
   if (limit.from == Limit::From::unknown) return {limit.text, std::nullopt};
   const double number =
       limit.value.is_number() ? limit.value.get<double>() : static_cast<double>(limit.size);
@@ -35,8 +35,9 @@ BoundedLimit to_bounded_limit(std::string_view path, const Limit& limit) {
 
 // Returns a tenant's limit. If the tenant has no metrics-generator processors, an omitted generator
 // limit is shown as "no processors" and not as "unlimited", because nothing is generated.
-BoundedLimit limit_of_tenant(const TenantLimits& limits, const std::string& tenant,
-                             std::string_view path) {
+LimitWithPolicyBounds build_limit_cell_for_tenant(const TenantLimits& limits,
+                                                  const std::string& tenant,
+                                                  std::string_view path) {
   const Limit& limit = limits.of(tenant, path);
   const bool omits_generator_cap =
       path.starts_with("metrics_generator.") && policy::is_unlimited_at_zero(path) &&
@@ -46,13 +47,13 @@ BoundedLimit limit_of_tenant(const TenantLimits& limits, const std::string& tena
     if (processors.from != Limit::From::unknown && processors.value.empty())
       return {"no processors", std::nullopt};
   }
-  return to_bounded_limit(path, limit);
+  return to_limit_table_cell(path, limit);
 }
 
 std::vector<std::string> fields_to_show(
     const TenantLimits& limits, const std::map<std::string, policy::BoundsByField>& by_tenant) {
   std::vector<std::string> fields;
-  for (const MainLimit& main : main_limits)
+  for (const MainTenantLimit& main : main_limits)
     if (main.is_number) fields.emplace_back(main.path);
   for (const auto& [tenant, by_field] : by_tenant)
     for (const auto& [path, bounds] : by_field)
@@ -73,12 +74,13 @@ std::string release_name(const discovery::Installation& tempo) {
 bool is_single_tenant(const policy::Policy& policy, const CheckOptions& options,
                       const ResolvedInstallation& tempo) {
   const policy::Multitenancy multitenancy =
-      multitenancy_of(policy, setup_with_version(policy, options.tempo, tempo));
+      multitenancy_of(policy, setup_with_chosen_tempo_version(policy, options.tempo, tempo));
   return !multitenancy.is_on && multitenancy.missing.empty();
 }
 
-BoundedTable build_bounded_table(const policy::Policy& policy, const CheckOptions& options,
-                                 const ResolvedInstallation& tempo) {
+BoundedTable build_limits_table_with_bounds(const policy::Policy& policy,
+                                            const CheckOptions& options,
+                                            const ResolvedInstallation& tempo) {
   TenantLimits limits = compute_tenant_limits(policy, options.tempo, tempo);
   std::vector<std::string> names;
   for (const auto& [name, block] : limits.tenants) names.push_back(name);
@@ -86,24 +88,25 @@ BoundedTable build_bounded_table(const policy::Policy& policy, const CheckOption
     names = {"single-tenant"};
     limits.notes.insert("multitenancy is off, so all traces belong to the tenant 'single-tenant'");
   }
-  if (find_sub_path_overrides(tempo.installation) != nullptr)
+  if (find_overrides_file_mounted_with_sub_path(tempo.installation) != nullptr)
     limits.notes.insert(
         "the overrides are mounted with subPath, so each pod keeps the limits that it started "
         "with");
-  auto bounds = policy::compute_tenant_bounds(policy, names,
-                                              tempo.holder_object(policy::TextFormat::overrides),
-                                              tempo.namespace_name(), options.now.value());
+  auto bounds = policy::compute_tenant_bounds(
+      policy, names, tempo.object_holding_file(policy::TextFormat::overrides),
+      tempo.namespace_name(), options.now.value());
   BoundedTable table{tempo.installation.place, limits.notes, fields_to_show(limits, bounds)};
   table.name = release_name(tempo.installation);
   tempo::redact_urls(table.name);
   table.namespace_name = tempo.namespace_name();
   table.is_rate_per_distributor = limits.is_rate_per_distributor();
   for (const std::string& name : names) {
-    BoundedTenant& tenant = table.tenants.emplace_back(BoundedTenant{name});
+    TenantLimitsRow& tenant = table.tenants.emplace_back(TenantLimitsRow{name});
     tempo::redact(tenant.name);
     tempo::redact_urls(tenant.name);
     for (const std::string& path : table.fields)
-      tenant.limits.emplace_back(limit_of_tenant(limits, name, path)).bounds = bounds[name][path];
+      tenant.limits.emplace_back(build_limit_cell_for_tenant(limits, name, path)).bounds =
+          bounds[name][path];
   }
   return table;
 }
@@ -114,7 +117,7 @@ std::vector<BoundedTable> bounded_limits(const policy::Policy& policy, const Che
                                          const std::vector<ResolvedInstallation>& tempos) {
   std::vector<BoundedTable> tables;
   for (const ResolvedInstallation& tempo : tempos)
-    tables.push_back(build_bounded_table(policy, options, tempo));
+    tables.push_back(build_limits_table_with_bounds(policy, options, tempo));
   return tables;
 }
 

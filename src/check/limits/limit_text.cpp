@@ -43,7 +43,7 @@ std::string go_duration_text(std::uint64_t size) {
 }
 
 // Stores a size or a duration in `limit`. Its text uses the largest unit that needs no rounding.
-void set_quantity(std::int64_t number, bool is_time, Limit& limit) {
+void set_size_or_duration(std::int64_t number, bool is_time, Limit& limit) {
   const auto bits = static_cast<std::uint64_t>(number), size = number < 0 ? 0 - bits : bits;
   const std::string sign = number < 0 ? "-" : "";
   limit.size = size;
@@ -53,7 +53,7 @@ void set_quantity(std::int64_t number, bool is_time, Limit& limit) {
   if (is_time) limit.value = sign + go_duration_text(size);
 }
 
-std::string_view text_of_zero(std::string_view path) {
+std::string_view describe_zero_limit(std::string_view path) {
   if (policy::is_unlimited_at_zero(path)) return "unlimited";
   return path.find(".max_") != path.npos ? "none" : "0";
 }
@@ -72,9 +72,9 @@ Limit make_limit(std::string_view path, const FieldValue& field, Limit::From fro
   if (path.ends_with(".processors")) std::ranges::sort(texts);  // Tempo keeps them as a set
   limit.text = joined(texts);
   if (field.unit != FieldValue::Unit::none)
-    set_quantity(limit.value, field.unit == FieldValue::Unit::duration, limit);
+    set_size_or_duration(limit.value, field.unit == FieldValue::Unit::duration, limit);
   if (limit.text.empty()) limit.text = "none";
-  if (limit.text == "0") limit.text = text_of_zero(path);
+  if (limit.text == "0") limit.text = describe_zero_limit(path);
   if (path.ends_with("rate_limit_bytes")) limit.text += "/s";
   return limit;
 }

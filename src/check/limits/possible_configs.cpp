@@ -28,8 +28,8 @@ namespace {
 
 // Turns each "KEY" of a map setting into "KEY: VALUE". The setting lists only the keys, and the
 // values are separate fields of the tenant.
-void add_values_of_map(const tempo::Tenant& block, const tempo::Field& map,
-                       tempo::Setting& setting) {
+void append_values_to_map_keys(const tempo::Tenant& block, const tempo::Field& map,
+                               tempo::Setting& setting) {
   for (std::string& key : std::get<std::vector<std::string>>(setting.value.value()))
     if (const auto* entry = block.field(map.path + '.' + key)) key += ": " + entry->value.text;
 }
@@ -39,8 +39,8 @@ void add_values_of_map(const tempo::Tenant& block, const tempo::Field& map,
 const tempo::Setting& retention_for(const tempo::Tenant* block,
                                     const tempo::Retentions& retentions) {
   static const tempo::TenantBlock without_retention;
-  if (block == nullptr) return retentions.retention_for_block(&retentions.defaults);
-  return retentions.retention_for_block(
+  if (block == nullptr) return retentions.retention_for_tenant_entry(&retentions.defaults);
+  return retentions.retention_for_tenant_entry(
       block->position.known() ? retentions.find_tenant_block(block->name) : &without_retention);
 }
 
@@ -69,8 +69,8 @@ std::vector<tempo::Version> PossibleConfigs::read_configs(
   std::vector<tempo::Version> loading;
   for (const tempo::Version version : versions) {
     process_.version = version;
-    bool loads = !has_config() && add_if_loaded(nullptr);
-    for (const tempo::Text* text : config_texts_) loads |= add_if_loaded(text);
+    bool loads = !has_config() && add_config_if_tempo_accepts(nullptr);
+    for (const tempo::Text* text : config_texts_) loads |= add_config_if_tempo_accepts(text);
     if (loads) loading.push_back(version);
   }
   loads_config_ = !loading.empty();
@@ -78,7 +78,7 @@ std::vector<tempo::Version> PossibleConfigs::read_configs(
   return loading;
 }
 
-bool PossibleConfigs::add_if_loaded(const tempo::Text* text) {
+bool PossibleConfigs::add_config_if_tempo_accepts(const tempo::Text* text) {
   if (text != nullptr && tempo::judge_config(text->bytes, process_).tempo_accepts == false)
     return false;
   add(text);
@@ -114,7 +114,7 @@ Limit PossibleConfigs::effective_limit(const PossibleConfig& possible, const tem
   const bool is_from_block = setting.origin == tempo::Setting::Origin::tenant;
   const tempo::Field* field = block != nullptr ? block->field(path) : nullptr;
   if (is_from_block && field != nullptr && field->value.is_map)
-    add_values_of_map(*block, *field, setting);
+    append_values_to_map_keys(*block, *field, setting);
   Limit limit = is_retention ? retention_from_setting(setting) : limit_from_setting(path, setting);
   const tempo::Text* text = is_from_block ? overrides_texts_.back() : setting.layer;
   if (text != nullptr && limit.from != Limit::From::unknown)
@@ -124,8 +124,8 @@ Limit PossibleConfigs::effective_limit(const PossibleConfig& possible, const tem
 
 // If the tenant's entry `block` sets the limit, records that in `limit.from`. An explicit zero
 // counts as set, even though it makes Tempo fall back to another value.
-void PossibleConfigs::attribute_to_tenant(const tempo::Tenant& block, std::string_view path,
-                                          Limit& limit) const {
+void PossibleConfigs::mark_if_set_by_tenant(const tempo::Tenant& block, std::string_view path,
+                                            Limit& limit) const {
   const tempo::Field* field = block.field(path);
   const bool is_set_by_tenant = limit.from == Limit::From::tenant;
   const bool selects_fallback = !is_set_by_tenant && field != nullptr &&
@@ -152,7 +152,7 @@ bool PossibleConfigs::lacks_persistent_volume() const {
     const tempo::Setting path = possible.config.value("storage.trace.local.path");
     return backend.is_known() && backend.text == "local" && path.is_known() &&
            std::ranges::all_of(containers, [&](const TempoContainer& container) {
-             return tempo::is_lost_with_container(path.text, container);
+             return tempo::is_directory_ephemeral(path.text, container);
            });
   });
 }
@@ -169,7 +169,7 @@ std::optional<Limit> PossibleConfigs::limit(const tempo::Tenant* block,
     else if (common->value != candidate.value)
       return Limit();
   }
-  if (common && block != nullptr) attribute_to_tenant(*block, path, *common);
+  if (common && block != nullptr) mark_if_set_by_tenant(*block, path, *common);
   return common;
 }
 

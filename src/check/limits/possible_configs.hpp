@@ -30,8 +30,8 @@ class PossibleConfigs {
   PossibleConfigs& operator=(const PossibleConfigs&) = delete;
 
   [[nodiscard]] bool has_config() const { return !config_texts_.empty(); }
-  [[nodiscard]] bool has_several_overrides() const { return overrides_texts_.size() > 1; }
-  [[nodiscard]] bool does_tempo_run() const {
+  [[nodiscard]] bool has_multiple_overrides_files() const { return overrides_texts_.size() > 1; }
+  [[nodiscard]] bool can_tempo_run_with_files() const {
     return loads_config_ && overrides_.tempo_runs != false && overrides_.is_complete;
   }
   [[nodiscard]] const tempo::OverridesJudgement& overrides() const { return overrides_; }
@@ -55,9 +55,9 @@ class PossibleConfigs {
     tempo::Retentions retentions = {};
   };
 
-  void attribute_to_tenant(const tempo::Tenant& block, std::string_view path, Limit& limit) const;
+  void mark_if_set_by_tenant(const tempo::Tenant& block, std::string_view path, Limit& limit) const;
   std::vector<tempo::Version> read_configs(const std::vector<tempo::Version>& versions);
-  bool add_if_loaded(const tempo::Text* text);
+  bool add_config_if_tempo_accepts(const tempo::Text* text);
   void add(const tempo::Text* text);
   void read_overrides(std::vector<tempo::Version> versions);
   [[nodiscard]] Limit effective_limit(const PossibleConfig& possible, const tempo::Tenant* block,

@@ -33,8 +33,9 @@ struct UnknownLimits {
     for (const Gap& gap : gaps) {
       has_newer_chart |= gap.is_from_newer_chart;
       if (gap.kind == GapKind::file || gap.is_from_newer_chart) continue;
-      policy::UnknownValue value(gap.only_value);
-      if (gap.kind == GapKind::patch || gap.only_value.empty() || !value.has_known_effect()) {
+      policy::UnknownHelmValue value(gap.only_value);
+      if (gap.kind == GapKind::patch || gap.only_value.empty() ||
+          !value.has_known_effect_on_tenant_limits()) {
         all_unknown = true;
         continue;
       }
@@ -48,29 +49,29 @@ struct UnknownLimits {
   // `tenants`.
   [[nodiscard]] bool includes(std::string_view path, const tempo::Tenant* block,
                               std::span<const tempo::Tenant> tenants) const {
-    return all_unknown || std::ranges::any_of(values, [&](const policy::UnknownValue& value) {
+    return all_unknown || std::ranges::any_of(values, [&](const policy::UnknownHelmValue& value) {
              const auto is_in_tenant = [&](const tempo::Tenant& tenant) {
                return value.is_in_overrides_of(tenant.name);
              };
-             return value.sets_limit(path) &&
+             return value.sets_tenant_limit(path) &&
                     (block ? is_in_tenant(*block) : std::ranges::none_of(tenants, is_in_tenant));
            });
   }
 
   // Returns `limit`, or an unknown limit if it is a default of a chart release that is too new to
   // be known. Values that the user wrote stay known, because any chart passes them on.
-  [[nodiscard]] Limit hide_if_chart_dependent(Limit limit) const {
+  [[nodiscard]] Limit unknown_if_chart_dependent(Limit limit) const {
     return has_newer_chart && limit.place.file.empty() ? Limit() : std::move(limit);
   }
 
-  std::vector<policy::UnknownValue> values;
+  std::vector<policy::UnknownHelmValue> values;
   bool has_newer_chart = false;
   bool all_unknown = false;
   // True if a deployment tool fills in variables that look like Tempo's own `${NAME}`.
   bool has_variables = false;
 };
 
-Limit limit_if_omitted(Limit omitted, const Limit& without_block) {
+Limit limit_when_tenant_entry_omits_it(Limit omitted, const Limit& without_block) {
   if (omitted.value.is_null()) return omitted;
   omitted.from = Limit::From::unset;
   const bool loses_default =
@@ -79,8 +80,8 @@ Limit limit_if_omitted(Limit omitted, const Limit& without_block) {
   return omitted;
 }
 
-void add_shared_limits(const PossibleConfigs& configs, const UnknownLimits& unknown,
-                       TenantLimits& table) {
+void add_default_and_omitted_limits(const PossibleConfigs& configs, const UnknownLimits& unknown,
+                                    TenantLimits& table) {
   const tempo::Tenant empty_block{};
   const tempo::OverridesJudgement& file = configs.overrides();
   for (const std::string_view known_field : tempo::known_fields()) {
@@ -88,13 +89,15 @@ void add_shared_limits(const PossibleConfigs& configs, const UnknownLimits& unkn
     const auto without_block = configs.limit(nullptr, path);
     if (!without_block) continue;
     const bool is_unknown = unknown.includes(path, nullptr, file.tenants);
-    const Limit for_others = is_unknown ? Limit() : unknown.hide_if_chart_dependent(*without_block);
+    const Limit for_others =
+        is_unknown ? Limit() : unknown.unknown_if_chart_dependent(*without_block);
     table.tenants["*"][path] = file.hides_tenants ? Limit() : for_others;
     Limit omitted = configs.limit(&empty_block, path).value();
     // A limit that a tenant's entry omits is usually zero, whatever the chart. Only if Tempo falls
     // back to a default can an unknown chart release change it.
-    if (omitted.from != Limit::From::unset) omitted = unknown.hide_if_chart_dependent(omitted);
-    table.omitted[path] = is_unknown ? Limit() : limit_if_omitted(omitted, for_others);
+    if (omitted.from != Limit::From::unset) omitted = unknown.unknown_if_chart_dependent(omitted);
+    table.omitted[path] =
+        is_unknown ? Limit() : limit_when_tenant_entry_omits_it(omitted, for_others);
   }
 }
 
@@ -117,8 +120,8 @@ bool may_disable_compaction(const tempo::Tenant& block) {
 }
 
 // Returns the limits that the tenant's entry `block` sets, or may set through unknown values.
-Limits limits_of_block(const tempo::Tenant& block, const PossibleConfigs& configs,
-                       const UnknownLimits& unknown, const Limits& omitted) {
+Limits limits_set_by_tenant_entry(const tempo::Tenant& block, const PossibleConfigs& configs,
+                                  const UnknownLimits& unknown, const Limits& omitted) {
   Limits limits;
   if (unknown.all_unknown) return limits;
   for (const auto& [path, if_omitted] : omitted) {
@@ -127,7 +130,7 @@ Limits limits_of_block(const tempo::Tenant& block, const PossibleConfigs& config
     if (has_variable_at(path, block) || unknown.includes(path, &block, {}))
       limits[path] = {};
     else if (is_set)
-      limits[path] = unknown.hide_if_chart_dependent(configs.limit(&block, path).value());
+      limits[path] = unknown.unknown_if_chart_dependent(configs.limit(&block, path).value());
   }
   return limits;
 }
@@ -144,7 +147,7 @@ std::set<std::string> explain_unknown_limits(const policy::ChosenVersion& chosen
                  ": it may have more limits, and other defaults");
   if (!configs.has_config()) notes.insert("tempo.yaml is not known");
   const bool are_values_known = !unknown.all_unknown && unknown.values.empty();
-  if (are_values_known && !configs.does_tempo_run())
+  if (are_values_known && !configs.can_tempo_run_with_files())
     notes.insert("Tempo does not run with these files; 'tempo-admission check' says why");
   if (configs.overrides().hides_tenants) notes.insert("not all of the overrides file is known");
   return notes;
@@ -152,7 +155,8 @@ std::set<std::string> explain_unknown_limits(const policy::ChosenVersion& chosen
 
 // Adds the declared tokens to one installation's table. A declaration does not say which
 // installation it is for, so the one whose file is closest in the directory tree is chosen.
-void add_tokens(const ResolvedInstallation& declaration, std::vector<TenantLimits>& tables) {
+void add_declared_tokens_to_nearest_table(const ResolvedInstallation& declaration,
+                                          std::vector<TenantLimits>& tables) {
   auto declared = declared_objects(&declaration);
   const auto closeness = [&file =
                               declaration.installation.place.file](const TenantLimits& candidate) {
@@ -175,15 +179,15 @@ void add_tokens(const ResolvedInstallation& declaration, std::vector<TenantLimit
 
 }  // namespace
 
-std::string title_of_field(std::string_view path) {
-  const auto* const main = std::ranges::find(main_limits, path, &MainLimit::path);
+std::string column_title_for_field(std::string_view path) {
+  const auto* const main = std::ranges::find(main_limits, path, &MainTenantLimit::path);
   return std::string(main == main_limits.end() ? path : main->title);
 }
 
 TenantLimits compute_tenant_limits(const policy::Policy& policy, const policy::Terms& terms,
                                    const ResolvedInstallation& resolved) {
   const policy::ChosenVersion chosen_version =
-      setup_with_version(policy, terms, resolved).version.value();
+      setup_with_chosen_tempo_version(policy, terms, resolved).version.value();
   std::vector<tempo::Version> versions = chosen_version.other_versions;
   versions.push_back(chosen_version.version);
   UnknownLimits unknown(resolved.setup.gaps);
@@ -192,19 +196,19 @@ TenantLimits compute_tenant_limits(const policy::Policy& policy, const policy::T
   process.expand_env =
       unknown.has_variables || policy::expands_env(policy, resolved.setup, terms).value_or(false);
   const PossibleConfigs configs(resolved, process, versions);
-  unknown.all_unknown |= configs.has_several_overrides();
+  unknown.all_unknown |= configs.has_multiple_overrides_files();
 
   TenantLimits table{resolved.installation,
                      explain_unknown_limits(chosen_version, configs, unknown)};
   for (const Gap& gap : resolved.setup.gaps) table.notes.insert(gap.reason);
-  unknown.all_unknown |= !configs.does_tempo_run();
-  add_shared_limits(configs, unknown, table);
+  unknown.all_unknown |= !configs.can_tempo_run_with_files();
+  add_default_and_omitted_limits(configs, unknown, table);
   table.lacks_persistent_volume = configs.lacks_persistent_volume();
   table.has_overrides_api = configs.is_enabled("overrides.user_configurable_overrides.enabled");
   table.sends_retry_hints = configs.is_enabled("distributor.retry_after_on_resource_exhausted");
   for (const tempo::Tenant& block : configs.overrides().tenants)
-    table.tenants[block.name] = limits_of_block(block, configs, unknown, table.omitted);
-  for (const std::string& name : resolved.setup.replaced_names())
+    table.tenants[block.name] = limits_set_by_tenant_entry(block, configs, unknown, table.omitted);
+  for (const std::string& name : resolved.setup.tenant_names_replaced_by_gateway())
     if (name != "*") table.tenants.erase(name);
   for (const auto& [name, id] : resolved.setup.tenant_ids)
     table.tenants.try_emplace(id, table.tenants["*"]);
@@ -217,7 +221,7 @@ std::vector<TenantLimits> tenant_limits(const policy::Policy& policy, const poli
   for (const ResolvedInstallation& resolved : installations.tempos)
     tenants.push_back(compute_tenant_limits(policy, terms, resolved));
   for (const ResolvedInstallation& declaration : installations.declarations)
-    add_tokens(declaration, tenants);
+    add_declared_tokens_to_nearest_table(declaration, tenants);
   return tenants;
 }
 

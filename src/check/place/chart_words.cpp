@@ -21,7 +21,7 @@ constexpr std::string_view no_key_hint =
     "this version of the chart has no key for it, so write the whole tempo.yaml in 'config'";
 
 // Returns true if a finding's path is a field of tempo.yaml, as opposed to a flag, for example.
-bool is_config_path(std::string_view path) {
+bool is_tempo_config_field_path(std::string_view path) {
   const auto first_two = path.substr(0, path.find('.', path.find('.') + 1));
   return path.starts_with("overrides.") || tempo::is_config_field(first_two) ||
          tempo::is_config_section(first_two);
@@ -29,7 +29,7 @@ bool is_config_path(std::string_view path) {
 
 // Returns true if Tempo rejects the file because of this finding, even if the finding was
 // downgraded to a warning because some input is unknown.
-bool is_rejection(const ReportedFinding& reported) {
+bool makes_tempo_reject_file(const ReportedFinding& reported) {
   return reported.finding.what.tempo_rejects || reported.may_be_rejected;
 }
 
@@ -39,7 +39,7 @@ bool may_stop_tempo(const ReportedFinding& reported) {
 
 // Returns true if a chart for Tempo 2 passes the ballast flag to Tempo 3. No Helm value can remove
 // that flag.
-bool is_ballast_for_tempo_3(const Diagnostic& diagnostic, const TenantFile& file) {
+bool is_ballast_flag_passed_to_tempo_3(const Diagnostic& diagnostic, const TenantFile& file) {
   const auto image = tempo::parse_version(file.tempo.image_tag);
   return diagnostic.path == "-mem-ballast-size-mbs" && image &&
          image->version >= tempo::Version::v3_0;
@@ -73,9 +73,9 @@ void append_values_key_to_hint(ReportedFinding& reported, const TenantFile& file
     return;
   }
   const bool needs_other_chart =
-      is_rejection(reported) && diagnostic.code != code::config_dies_on_null.code;
+      makes_tempo_reject_file(reported) && diagnostic.code != code::config_dies_on_null.code;
   if (hint_with_reasons(diagnostic).empty() || needs_other_chart ||
-      !is_config_path(diagnostic.path) || diagnostic.path == "target")
+      !is_tempo_config_field_path(diagnostic.path) || diagnostic.path == "target")
     return;
   const helm::ValuesKey key = find_values_key(diagnostic.path, file);
   if (key.is_switch) return;
@@ -126,26 +126,28 @@ void adapt_hint_to_chart(ReportedFinding& reported, const TenantFile& file) {
     append_values_key_to_hint(reported, file);
 }
 
-std::string describe_generator(const TenantFile& file) {
+std::string describe_chart_or_operator(const TenantFile& file) {
   return file.is_of_operator ? "the operator" : "the chart";
 }
 
-void move_to_values_key(ReportedFinding& reported, const TenantFile& file, std::string& advice) {
+void point_finding_at_helm_key(ReportedFinding& reported, const TenantFile& file,
+                               std::string& advice) {
   Diagnostic& diagnostic = reported.finding.what;
   const bool stops_tempo = may_stop_tempo(reported);
   const bool blames_tag = stops_tempo && file.tempo.tag_position.known();
   diagnostic.position = blames_tag ? file.tempo.tag_position : Position();
   if (!stops_tempo && file.key_of) diagnostic.position = file.key_of(diagnostic.path).position;
   if (!diagnostic.position.known()) diagnostic.position = file.position;
-  if (is_rejection(reported) || (stops_tempo && is_config_path(diagnostic.path)))
-    diagnostic.message.insert(0, "in the tempo.yaml of " + describe_generator(file) + ": ");
-  if (is_rejection(reported) || is_ballast_for_tempo_3(diagnostic, file))
+  if (makes_tempo_reject_file(reported) ||
+      (stops_tempo && is_tempo_config_field_path(diagnostic.path)))
+    diagnostic.message.insert(0, "in the tempo.yaml of " + describe_chart_or_operator(file) + ": ");
+  if (makes_tempo_reject_file(reported) || is_ballast_flag_passed_to_tempo_3(diagnostic, file))
     diagnostic.hint = std::exchange(advice, {});
 }
 
 // The automatic fix for lost defaults is removed, because it would write to a Helm key that other
 // tenants may inherit.
-void reword_for_tenant_limits(ReportedFinding& reported) {
+void reword_for_tenants_chart_limits(ReportedFinding& reported) {
   Diagnostic& diagnostic = reported.finding.what;
   if (diagnostic.code != code::configmap_defaults_lost.code) return;
   diagnostic.hint = "repeat them in limits.common, or in the tenant's limits";
@@ -183,7 +185,7 @@ void reword_for_operator(ReportedFinding& reported, const TenantFile& file) {
           "the operator writes spec.limits.global, spec.size and the generator's processors as "
           "flat limits; write those in spec.extraConfig.tempo.overrides flat too, without "
           "'defaults'";
-    if (is_config_path(diagnostic.path))
+    if (is_tempo_config_field_path(diagnostic.path))
       reported.written_path = find_values_key(diagnostic.path, file).path;
     return;
   }

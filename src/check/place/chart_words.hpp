@@ -20,12 +20,12 @@ void adapt_hint_to_chart(ReportedFinding& reported, const helm::TenantFile& file
 // Moves a finding about a field that the chart's templates write to the Helm key that controls the
 // field. If Tempo rejects the field, the only remedy is another chart or image, which `advice`
 // describes. It becomes the finding's hint, and is then cleared so that it is shown only once.
-void move_to_values_key(ReportedFinding& reported, const helm::TenantFile& file,
-                        std::string& advice);
+void point_finding_at_helm_key(ReportedFinding& reported, const helm::TenantFile& file,
+                               std::string& advice);
 
 // Rewords a finding in the overrides file that the tempo-tenants chart generates, so that it refers
 // to the chart's values.
-void reword_for_tenant_limits(ReportedFinding& reported);
+void reword_for_tenants_chart_limits(ReportedFinding& reported);
 
 // Rewords a finding in the declared tenants that the tempo-tenants chart generates, so that it
 // refers to the chart's values.

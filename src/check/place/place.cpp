@@ -33,16 +33,16 @@ namespace {
 
 // Replaces `reported` with `located`, its copy with a location. It keeps `may_stop_tempo` and
 // `may_be_rejected`, which a `SourceMap` does not copy.
-void assign_located(ReportedFinding located, ReportedFinding& reported) {
+void replace_with_located_finding(ReportedFinding located, ReportedFinding& reported) {
   located.may_stop_tempo = reported.may_stop_tempo;
   located.may_be_rejected = reported.may_be_rejected;
   reported = std::move(located);
 }
 
 // Maps the findings of one result to lines in its source file.
-class FindingPlacer {
+class FindingLocator {
  public:
-  FindingPlacer(InputResult& input_result, const InputGroup& group, const SourceText& source)
+  FindingLocator(InputResult& input_result, const InputGroup& group, const SourceText& source)
       : input_result_(input_result), group_(group), map_(subject_, origins_, source.lines) {
     if (rendered_config_ == nullptr) return;
     origins_.clear();
@@ -56,31 +56,35 @@ class FindingPlacer {
     policy::Finding& finding = reported.finding;
     if (reported.in_file) return;  // the rule has already set the location
     if (finding.key.empty() && (finding.what.position.known() || !subject_.is_object()))
-      assign_located(map_.from_file_position(std::move(finding)), reported);
+      replace_with_located_finding(map_.wrap_finding_with_file_position(std::move(finding)),
+                                   reported);
     else if (rendered_config_ != nullptr)
-      place_in_values(reported);
+      locate_in_helm_values(reported);
     else
-      assign_located(map_.locate(finding, input_result_.texts[finding.key]), reported);
+      replace_with_located_finding(map_.locate(finding, input_result_.texts[finding.key]),
+                                   reported);
     if (input_result_.result.kind == "Secret" && !reported.finding.key.empty())
       reported.excerpt = {};
     if (group_.made != nullptr && !subject_.made.empty()) reword_for_generated_file(reported);
   }
 
  private:
-  void place_in_values(ReportedFinding& reported) {
+  void locate_in_helm_values(ReportedFinding& reported) {
     policy::Finding& finding = reported.finding;
     if (is_in_user_written_text(finding.what, *rendered_config_)) {
-      assign_located(map_.locate(std::move(finding), rendered_config_->text), reported);
+      replace_with_located_finding(map_.locate(std::move(finding), rendered_config_->text),
+                                   reported);
     } else {
-      move_to_values_key(reported, *rendered_config_, advice_);
-      assign_located(map_.from_file_position(std::move(finding)), reported);
+      point_finding_at_helm_key(reported, *rendered_config_, advice_);
+      replace_with_located_finding(map_.wrap_finding_with_file_position(std::move(finding)),
+                                   reported);
     }
     adapt_hint_to_chart(reported, *rendered_config_);
   }
 
   void reword_for_generated_file(ReportedFinding& reported) const {
     const auto& configs = group_.made->configs;
-    if (!subject_.made.back().config_map.empty()) reword_for_tenant_limits(reported);
+    if (!subject_.made.back().config_map.empty()) reword_for_tenants_chart_limits(reported);
     if (subject_.made.back().kind == helm::TenantFile::Kind::declared_tenants)
       reword_for_declared_tenants(reported, subject_.made.back());
     if (subject_.made.back().is_of_operator) reword_for_operator(reported, subject_.made.back());
@@ -105,7 +109,7 @@ void add_patch_edits(const Subject& subject, CheckResult& result) {
 
 // Returns true if the finding about a flag applies to this container. Several containers may pass
 // the same flag, although it does harm in only one.
-bool has_faulty_flag(const TempoContainer& container, const Diagnostic& diagnostic) {
+bool container_has_reported_flag(const TempoContainer& container, const Diagnostic& diagnostic) {
   if (diagnostic.code == code::manifest_memory_ballast.code)
     return tempo::ballast_fills_memory_limit(container);
   if (diagnostic.code == code::manifest_flag_as_command.code) return container.has_flag_as_command;
@@ -119,13 +123,13 @@ bool has_faulty_flag(const TempoContainer& container, const Diagnostic& diagnost
 // Moves a finding about a flag or a probe from Tempo's file to the first container that has that
 // flag or probe. `Diagnostic::path` says which one it is. A finding about a probe points at the
 // probe's own line.
-void move_to_container(const InputGroup& group, ReportedFinding& reported) {
+void point_finding_at_container(const InputGroup& group, ReportedFinding& reported) {
   const Diagnostic& diagnostic = reported.finding.what;
   if (!catalog_row(diagnostic).is_about_container || group.installations.empty()) return;
   for (const discovery::WorkloadContainer& reader : group.installations.front()->readers) {
     const auto probe = reader.probe_places.find(diagnostic.path);
     const bool has_probe = probe != reader.probe_places.end();
-    if (!has_probe && !has_faulty_flag(reader.process, diagnostic)) continue;
+    if (!has_probe && !container_has_reported_flag(reader.process, diagnostic)) continue;
     const Place& location = has_probe ? probe->second : reader.place;
     reported.file = location.file;
     reported.in_file = Position{location.line, 1};
@@ -161,7 +165,7 @@ void merge_equal_findings(CheckResult& result) {
     if (is_new || !reported.in_file)
       merged.push_back(std::move(reported));
     else if (is_about_team_token)
-      tempo::merge_token_into_message(merged[entry->second].finding.what, diagnostic);
+      tempo::append_duplicate_token_to_message(merged[entry->second].finding.what, diagnostic);
   }
   result.findings = std::move(merged);
 }
@@ -175,9 +179,10 @@ bool is_secret(const Batch& batch, const InputGroup& group) {
              : std::ranges::any_of(batch.groups, &InputGroup::is_secret);
 }
 
-CheckResult place_result(InputResult input_result, const InputGroup& group, const Batch& batch) {
+CheckResult map_result_to_source_lines(InputResult input_result, const InputGroup& group,
+                                       const Batch& batch) {
   CheckResult& result = input_result.result;
-  FindingPlacer placer(input_result, group, *batch.source);
+  FindingLocator placer(input_result, group, *batch.source);
   for_each_finding(result, [&](ReportedFinding& reported) { placer.place(reported); });
   if (input_result.rendered_config != nullptr)
     std::ranges::stable_sort(result.findings, {}, &ReportedFinding::in_file);
@@ -187,20 +192,22 @@ CheckResult place_result(InputResult input_result, const InputGroup& group, cons
     merge_equal_findings(result);
   add_patch_edits(*input_result.input->subject, result);
   assign_source_files(*batch.source, result);
-  for_each_finding(result, [&](ReportedFinding& reported) { move_to_container(group, reported); });
+  for_each_finding(result,
+                   [&](ReportedFinding& reported) { point_finding_at_container(group, reported); });
   if (is_secret(batch, group)) hide_secret_values(result);
   return std::move(result);
 }
 
-std::vector<CheckResult> place_batch(BatchResult batch_result) {
+std::vector<CheckResult> map_batch_to_source_lines(BatchResult batch_result) {
   const Batch& batch = *batch_result.batch;
-  std::vector<PlacedGroup> groups;
+  std::vector<SourceMappedGroup> groups;
   for (GroupResult& group_result : batch_result.group_results) {
     if (group_result.input_results.empty() && batch.kind == Batch::Kind::object) continue;
-    PlacedGroup& placed_group = groups.emplace_back(PlacedGroup{.group = group_result.group});
+    SourceMappedGroup& placed_group =
+        groups.emplace_back(SourceMappedGroup{.group = group_result.group});
     for (InputResult& input_result : group_result.input_results)
       placed_group.results.push_back(
-          place_result(std::move(input_result), *group_result.group, batch));
+          map_result_to_source_lines(std::move(input_result), *group_result.group, batch));
   }
   if (batch.kind != Batch::Kind::object || groups.size() < 2)
     return merge_group_results(std::move(groups));
@@ -209,11 +216,11 @@ std::vector<CheckResult> place_batch(BatchResult batch_result) {
 
 }  // namespace
 
-CheckRun place(UnplacedResults unplaced) {
+CheckRun place(ResultsBeforeSourceMapping unplaced) {
   CheckReport& report = unplaced.run.report;
   for (BatchResult& batch_result : unplaced.batch_results) {
     const bool counts_as_objects = batch_result.batch->kind == Batch::Kind::values;
-    std::vector<CheckResult> results = place_batch(std::move(batch_result));
+    std::vector<CheckResult> results = map_batch_to_source_lines(std::move(batch_result));
     if (counts_as_objects) report.objects += results.size();
     std::ranges::move(results, std::back_inserter(report.results));
   }

@@ -8,6 +8,6 @@
 
 namespace tempo_admission::check {
 
-[[nodiscard]] CheckRun place(UnplacedResults unplaced);
+[[nodiscard]] CheckRun place(ResultsBeforeSourceMapping unplaced);
 
 }  // namespace tempo_admission::check

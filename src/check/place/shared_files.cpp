@@ -36,12 +36,12 @@ EditIdentity edit_identity(const CheckResult& result, const ReportedFinding& rep
 // is usually right for every group with the same versions. Such groups differ only in their
 // defaults and in overridden values, and edits change neither.
 struct GroupEdits {
-  const PlacedGroup& placed;
+  const SourceMappedGroup& placed;
   std::set<std::string> versions = {};
   std::set<EditIdentity> edits = {};
 };
 
-GroupEdits collect_group_edits(const PlacedGroup& placed) {
+GroupEdits collect_group_edits(const SourceMappedGroup& placed) {
   GroupEdits group_edits{placed};
   if (std::ranges::count(placed.group->gaps, GapKind::patch, &Gap::kind) > 0)
     group_edits.versions.insert("patched");
@@ -73,9 +73,10 @@ bool conflicts_with(const GroupEdits& other, const EditIdentity& edit,
          (!lines || lines->contains({std::get<0>(edit), position.line}));
 }
 
-void remove_conflicting_edits(std::vector<PlacedGroup>& groups) {
+void remove_conflicting_edits(std::vector<SourceMappedGroup>& groups) {
   std::vector<GroupEdits> edits_by_group;
-  for (const PlacedGroup& placed : groups) edits_by_group.push_back(collect_group_edits(placed));
+  for (const SourceMappedGroup& placed : groups)
+    edits_by_group.push_back(collect_group_edits(placed));
   for (std::size_t i = 0; i < groups.size(); ++i) {
     for (CheckResult& result : groups[i].results) {
       for (ReportedFinding& reported : result.findings) {
@@ -94,7 +95,7 @@ void remove_conflicting_edits(std::vector<PlacedGroup>& groups) {
   }
 }
 
-void add_installations_to_finding(const PlacedGroup& placed, ReportedFinding& reported) {
+void add_installations_to_finding(const SourceMappedGroup& placed, ReportedFinding& reported) {
   for (const discovery::Installation* installation : placed.group->installations)
     if (reported.installations.empty() ||
         reported.installations.back() != installation->place.text())
@@ -103,19 +104,19 @@ void add_installations_to_finding(const PlacedGroup& placed, ReportedFinding& re
 
 }  // namespace
 
-std::vector<CheckResult> merge_group_results(std::vector<PlacedGroup> groups) {
+std::vector<CheckResult> merge_group_results(std::vector<SourceMappedGroup> groups) {
   if (groups.size() == 1 && groups.front().group->installations.size() <= 1)
     return std::move(groups.front().results);
   remove_conflicting_edits(groups);
   std::set<const discovery::Installation*> installations;
-  for (const PlacedGroup& placed : groups)
+  for (const SourceMappedGroup& placed : groups)
     installations.insert(placed.group->installations.begin(), placed.group->installations.end());
   std::vector<CheckResult> results;
   using FindingKey =
       std::tuple<std::string, Position, std::string, std::string, std::string, Severity>;
   // The values are the indexes of the result and of the finding.
   std::map<FindingKey, std::pair<std::size_t, std::size_t>> seen;
-  for (PlacedGroup& placed : groups) {
+  for (SourceMappedGroup& placed : groups) {
     for (CheckResult& original : placed.results) {
       auto findings = std::exchange(original.findings, {});
       CheckResult& result = results.emplace_back(std::move(original));
@@ -140,9 +141,9 @@ std::vector<CheckResult> merge_group_results(std::vector<PlacedGroup> groups) {
   return results;
 }
 
-CheckResult merge_into_one_result(std::vector<PlacedGroup> groups) {
+CheckResult merge_into_one_result(std::vector<SourceMappedGroup> groups) {
   CheckResult merged = groups.front().results.front();
-  for (const PlacedGroup& placed : groups) {
+  for (const SourceMappedGroup& placed : groups) {
     const CheckResult& result = placed.results.front();
     if (result.tempo_version.empty()) continue;
     if (merged.tempo_accepts != false && merged.tempo_runs != false) {

@@ -45,7 +45,7 @@ std::string format_nested_fields(std::span<const std::string_view> fields, const
   return text.append(is_flow ? open.size() : 0, '}');
 }
 
-bool is_about_flat_tenants(const Diagnostic& diagnostic) {
+bool is_about_legacy_tenant_format(const Diagnostic& diagnostic) {
   return is_one_of(diagnostic.code,
                    {code::overrides_legacy_deprecated.code, code::overrides_legacy_format.code,
                     code::overrides_mixed_formats.code});
@@ -53,7 +53,8 @@ bool is_about_flat_tenants(const Diagnostic& diagnostic) {
 
 }  // namespace
 
-void SourceMap::build_default_edits(const yaml::TextOrigin& origin, ReportedFinding& reported) {
+void SourceMap::build_edits_restoring_default_limits(const yaml::TextOrigin& origin,
+                                                     ReportedFinding& reported) {
   if (!blocks_) blocks_.emplace(file_);
   std::map<Position, std::vector<std::string_view>> fields_by_key;
   for (const Edit& edit : reported.finding.what.edits)
@@ -79,9 +80,9 @@ void SourceMap::build_default_edits(const yaml::TextOrigin& origin, ReportedFind
 // Builds the edits that convert tenants from Tempo's legacy flat format to the scoped one. A chart
 // reformats the tenants when it renders them, so each edit is recomputed from the tenant's text in
 // the Helm values.
-void SourceMap::build_tenant_conversion_edits(const yaml::TextOrigin& origin,
-                                              const LineIndex& rendered,
-                                              ReportedFinding& reported) {
+void SourceMap::build_legacy_tenant_conversion_edits(const yaml::TextOrigin& origin,
+                                                     const LineIndex& rendered,
+                                                     ReportedFinding& reported) {
   constexpr std::uint32_t tenant_column = 3;
   if (!blocks_) blocks_.emplace(file_);
   for (std::size_t i = 0; i < reported.edits_in_file.size(); ++i) {
@@ -106,9 +107,9 @@ ReportedFinding SourceMap::locate(policy::Finding finding, std::string_view text
   if (const auto origin = origins_.find(key); origin != origins_.end()) {
     if (diagnostic.position.known()) reported.in_file = origin->second.in_file(diagnostic.position);
     if (diagnostic.code == code::configmap_defaults_lost.code && !diagnostic.edits.empty())
-      build_default_edits(origin->second, reported);
-    else if (is_about_flat_tenants(diagnostic) && !origin->second.spots.empty())
-      build_tenant_conversion_edits(origin->second, indexed_text().lines, reported);
+      build_edits_restoring_default_limits(origin->second, reported);
+    else if (is_about_legacy_tenant_format(diagnostic) && !origin->second.spots.empty())
+      build_legacy_tenant_conversion_edits(origin->second, indexed_text().lines, reported);
     else
       for (std::size_t i = 0; i < diagnostic.edits.size(); ++i)
         reported.edits_in_file[i] =
@@ -120,7 +121,7 @@ ReportedFinding SourceMap::locate(policy::Finding finding, std::string_view text
   return reported;
 }
 
-ReportedFinding SourceMap::from_file_position(policy::Finding finding) {
+ReportedFinding SourceMap::wrap_finding_with_file_position(policy::Finding finding) {
   ReportedFinding reported{.finding = std::move(finding), .in_file = {}, .excerpt = {}};
   const Diagnostic& diagnostic = reported.finding.what;
   if (diagnostic.position.known()) {

@@ -28,14 +28,15 @@ class SourceMap {
   // Maps a finding whose positions refer to `text`, the contents of the finding's ConfigMap key.
   [[nodiscard]] ReportedFinding locate(policy::Finding finding, std::string_view text);
   // Wraps a finding whose positions already refer to the file, and adds the excerpt.
-  [[nodiscard]] ReportedFinding from_file_position(policy::Finding finding);
+  [[nodiscard]] ReportedFinding wrap_finding_with_file_position(policy::Finding finding);
 
  private:
   // Builds the edits for configmap/defaults-lost, which copy Tempo's default limits into a tenant's
   // entry. They follow the YAML style of the user's file.
-  void build_default_edits(const yaml::TextOrigin& origin, ReportedFinding& reported);
-  void build_tenant_conversion_edits(const yaml::TextOrigin& origin, const LineIndex& rendered,
-                                     ReportedFinding& reported);
+  void build_edits_restoring_default_limits(const yaml::TextOrigin& origin,
+                                            ReportedFinding& reported);
+  void build_legacy_tenant_conversion_edits(const yaml::TextOrigin& origin,
+                                            const LineIndex& rendered, ReportedFinding& reported);
 
   struct Text {
     explicit Text(std::string_view text) : lines(text) {}

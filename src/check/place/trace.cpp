@@ -47,7 +47,7 @@ struct ScannedFile {
 
 // Appends the pair and sets its parent: the last earlier key that has no value and is indented
 // less.
-void add_pair(KeyValue pair, std::deque<KeyValue>& pairs) {
+void append_pair_and_set_parent(KeyValue pair, std::deque<KeyValue>& pairs) {
   if (!pairs.empty()) {
     pairs.back().next_key = pair.key;
     pair.parent = pairs.back().value.empty() ? &pairs.back() : pairs.back().parent;
@@ -57,7 +57,7 @@ void add_pair(KeyValue pair, std::deque<KeyValue>& pairs) {
   pairs.push_back(pair);
 }
 
-void read_pairs(ScannedFile& source) {
+void scan_key_value_pairs(ScannedFile& source) {
   for (std::uint32_t number = 1; number <= source.lines.line_count(); ++number) {
     const auto line = source.lines.line(number).substr(0, source.lines.line(number).find('#'));
     const auto column_of = [&](std::string_view part) {
@@ -72,13 +72,14 @@ void read_pairs(ScannedFile& source) {
       auto value = without_blanks_around(piece.substr(colon + 1), " \"'|");
       if (value.empty() && line.substr(end).starts_with(template_action))
         value = line.substr(end, 2);
-      add_pair({key, value, {number, column_of(key)}, column_of(value.empty() ? key : value)},
-               source.pairs);
+      append_pair_and_set_parent(
+          {key, value, {number, column_of(key)}, column_of(value.empty() ? key : value)},
+          source.pairs);
     }
   }
 }
 
-int count_shared_parents(const KeyValue* first, const KeyValue* other) {
+int count_common_ancestor_keys(const KeyValue* first, const KeyValue* other) {
   int count = 0;
   while ((first = first->parent) && (other = other->parent) && first->key == other->key) ++count;
   return count;
@@ -87,8 +88,8 @@ int count_shared_parents(const KeyValue* first, const KeyValue* other) {
 // Scores how likely it is that the pair `rendered` was generated from `candidate`. 0 means no
 // match. For an error in a value, the same value under another key is a weak match. A chart may
 // rename keys, and a wrong value must come from the user, because the chart's defaults are valid.
-int match_score(const KeyValue& rendered, const KeyValue& candidate,
-                const ReportedFinding& reported) {
+int source_line_match_score(const KeyValue& rendered, const KeyValue& candidate,
+                            const ReportedFinding& reported) {
   const bool is_at_value = reported.in_file->column > rendered.position.column;
   const bool is_error = reported.finding.what.severity == Severity::error;
   if (rendered.key != candidate.key)
@@ -98,12 +99,12 @@ int match_score(const KeyValue& rendered, const KeyValue& candidate,
     return 0;
   const bool is_strong_match =
       rendered.value.empty() ? rendered.next_key == candidate.next_key : is_error;
-  return 2 * (count_shared_parents(&rendered, &candidate) + int{is_strong_match});
+  return 2 * (count_common_ancestor_keys(&rendered, &candidate) + int{is_strong_match});
 }
 
 // Returns true if the result is about the rendered output as a whole, and not about one object in
 // it. An example is the result for a wrong address of Tempo.
-bool is_whole_output(const CheckResult& result) {
+bool is_about_whole_rendered_output(const CheckResult& result) {
   return result.kind == "File";
 }
 
@@ -111,23 +112,24 @@ class SourceLocator {
  public:
   SourceLocator(const RenderedText& output, const discovery::ReadFile& read)
       : render_(output.render), output_{{}, output.text} {
-    read_pairs(output_);
+    scan_key_value_pairs(output_);
     for (const std::string& file : render_.sources)
       if (!file.ends_with(".tgz") && !discovery::may_have_commands(file))
-        read_pairs(sources_.emplace_back(file, read(file).value_or("")));
+        scan_key_value_pairs(sources_.emplace_back(file, read(file).value_or("")));
   }
 
   void relocate(const CheckResult& result, ReportedFinding& reported) const {
     const auto line = reported.place().value_or(Position{result.line, 1}).line;
-    const bool is_traced = reported.in_file && move_to_source(reported);
+    const bool is_traced = reported.in_file && point_finding_at_source_line(reported);
     reported.key_in_file.reset();
     reported.installations = {render_.place.text()};
     if (is_traced) return;
     reported.file.clear();
     reported.in_file.reset();
     std::string& hint = reported.finding.what.hint;
-    const std::string object =
-        is_whole_output(result) ? "" : result.kind + ' ' + in_quotes(result.name) + ", ";
+    const std::string object = is_about_whole_rendered_output(result)
+                                   ? ""
+                                   : result.kind + ' ' + in_quotes(result.name) + ", ";
     hint = object + "line " + std::to_string(line) + " of `" + render_.command +
            (hint.empty() ? "`" : "`: " + hint);
   }
@@ -135,7 +137,7 @@ class SourceLocator {
  private:
   // Moves the finding to the best matching line, and returns false if there is none. Among equal
   // matches, the later file wins. Equal matches within one file are ambiguous, and do not count.
-  bool move_to_source(ReportedFinding& reported) const {
+  bool point_finding_at_source_line(ReportedFinding& reported) const {
     const Position position = *reported.in_file;
     const auto rendered = std::find_if(
         output_.pairs.rbegin(), output_.pairs.rend(), [position](const KeyValue& pair) {
@@ -147,7 +149,7 @@ class SourceLocator {
     int best_score = 1;
     for (const ScannedFile& file : sources_) {
       for (const KeyValue& pair : file.pairs) {
-        const int score = match_score(*rendered, pair, reported);
+        const int score = source_line_match_score(*rendered, pair, reported);
         if (score < best_score) continue;
         best = score == best_score && source == &file ? nullptr : &pair;
         best_score = score;
@@ -199,7 +201,8 @@ void map_findings_to_sources(const RenderedFiles& rendered_files, const discover
     }
     result.patch_edits.clear();
     move_to_declaration(result);
-    if (is_whole_output(result)) result.name = result.file.substr(result.file.rfind('/') + 1);
+    if (is_about_whole_rendered_output(result))
+      result.name = result.file.substr(result.file.rfind('/') + 1);
   }
   std::ranges::for_each(run.report.not_judged, move_to_declaration);
   std::ranges::for_each(run.report.unselected, move_to_declaration);

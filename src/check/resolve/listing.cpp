@@ -11,7 +11,7 @@
 
 namespace tempo_admission::check {
 
-const discovery::WorkloadContainer* find_unpinned_container(
+const discovery::WorkloadContainer* find_container_with_unpinned_image(
     const discovery::Installation& installation) {
   for (const discovery::WorkloadContainer& container : installation.readers) {
     const auto name = container.image.substr(container.image.rfind('/') + 1);
@@ -54,7 +54,7 @@ void add_installation_to_report(const discovery::Installation& installation,
   const Place& location = installation.place;
   report.installations.push_back({location, installation.tool, installation.chart,
                                   installation.tempo_version, gaps.empty(),
-                                  find_unpinned_container(installation) != nullptr});
+                                  find_container_with_unpinned_image(installation) != nullptr});
   for (const Gap& gap : gaps)
     report.not_judged.push_back({.file = gap.place.file.empty() ? location.file : gap.place.file,
                                  .line = gap.place.file.empty() ? location.line : gap.place.line,

@@ -11,7 +11,7 @@ namespace tempo_admission::check {
 
 // Returns a container whose Tempo image is untagged or tagged `latest`. Returns null if there is
 // none, or if another tag or a comment specifies the installation's version.
-[[nodiscard]] const discovery::WorkloadContainer* find_unpinned_container(
+[[nodiscard]] const discovery::WorkloadContainer* find_container_with_unpinned_image(
     const discovery::Installation& installation);
 
 // Returns whether the result is about one of the installation's files. For a Helm release this is

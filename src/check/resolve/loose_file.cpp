@@ -20,7 +20,7 @@ namespace tempo_admission::check {
 LooseFile make_loose_file(const policy::Policy& policy, policy::TextFormat format,
                           std::string_view text) {
   if (format == policy::TextFormat::config) return {format, std::string(config_key), text};
-  const auto keys = policy::list_primary_data_keys(policy, format);
+  const auto keys = policy::list_expected_config_map_keys(policy, format);
   return {format, keys.empty() ? std::string(to_string(format)) + ".yaml" : keys.front(), text};
 }
 

@@ -31,7 +31,8 @@ using policy::TextFormat;
 
 // Builds the check target for one generated file. `renderings` has that file once for each chart
 // version that may be installed. The last one carries the diagnostics about the values.
-Subject make_rendered_subject(std::span<const TenantFile> renderings, const CheckOptions& options) {
+Subject make_subject_for_generated_file(std::span<const TenantFile> renderings,
+                                        const CheckOptions& options) {
   const TenantFile& file = renderings.back();
   return {
       .line = file.position.line,
@@ -43,7 +44,8 @@ Subject make_rendered_subject(std::span<const TenantFile> renderings, const Chec
       .made = renderings};
 }
 
-policy::Setup build_tenants_setup(const TenantFile& file, const helm::TenantFiles& generated) {
+policy::Setup build_setup_for_tenant_file(const TenantFile& file,
+                                          const helm::TenantFiles& generated) {
   policy::Setup setup{.likely_expand_env = file.tempo.expands_env,
                       .containers = file.tempo.containers};
   if (file.tempo.expands_env) setup.expand_env = true;
@@ -66,7 +68,7 @@ std::vector<policy::Text> collect_overrides_texts(const helm::TenantFiles& gener
   return texts;
 }
 
-void set_overrides_object(const helm::TenantFiles& generated, policy::Setup& setup) {
+void set_planned_overrides_config_map(const helm::TenantFiles& generated, policy::Setup& setup) {
   if (generated.unwritten_overrides) setup.overrides_object = generated.unwritten_overrides->object;
   for (const TenantFile& tenants : generated.files)
     if (text_format_of(tenants) == TextFormat::overrides && !tenants.is_replaced &&
@@ -77,7 +79,8 @@ void set_overrides_object(const helm::TenantFiles& generated, policy::Setup& set
 // Describes how Tempo runs with this tempo.yaml. Variables count as expanded if any component has
 // -config.expand-env, because users often omit the flag for components that do not use the fields
 // with variables.
-policy::Setup build_config_setup(const TenantFile& file, const helm::TenantFiles& generated) {
+policy::Setup build_setup_for_tempo_yaml(const TenantFile& file,
+                                         const helm::TenantFiles& generated) {
   policy::Setup setup{.likely_expand_env = false};
   if (file.tempo.some_expand_env) setup.expand_env = true;
   // Set the -target values, unless the chart is unknown and the user wrote the whole tempo.yaml.
@@ -90,7 +93,7 @@ policy::Setup build_config_setup(const TenantFile& file, const helm::TenantFiles
       (file.is_exact || file.is_whole))
     setup.files_without_tenants = {chart_overrides_paths.begin(), chart_overrides_paths.end()};
   setup.texts = collect_overrides_texts(generated);
-  set_overrides_object(generated, setup);
+  set_planned_overrides_config_map(generated, setup);
   return setup;
 }
 
@@ -104,14 +107,14 @@ class GeneratedInputBuilder {
         resolved_(resolved),
         group_(group) {}
 
-  void add_all() {
+  void add_all_generated_files() {
     group_.made = &generated_;
     for (const TenantFile& file : generated_.files) add_file({&file, 1});
     if (generated_.unwritten_overrides && policy::requires_wildcard_tenant(policy_))
       add_file({&*generated_.unwritten_overrides, 1});
     for (const helm::PossibleConfigs& renderings : generated_.configs) add_file(renderings);
     for (const TenantFile& gateway : generated_.gateways) {
-      Subject subject = make_rendered_subject({&gateway, 1}, options_);
+      Subject subject = make_subject_for_generated_file({&gateway, 1}, options_);
       subject.is_listed_if_clean = false;
       add_input(std::move(subject));
     }
@@ -133,12 +136,13 @@ class GeneratedInputBuilder {
     const TenantFile& file = renderings.back();
     const TextFormat format = text_format_of(file);
     const LooseFile loose = make_loose_file(policy_, format, file.text);
-    Subject subject = make_rendered_subject(renderings, options_);
+    Subject subject = make_subject_for_generated_file(renderings, options_);
     subject.asked = loose;
     if (file.origin) subject.origins[loose.key] = *file.origin;
     if (format == TextFormat::overrides) refuse_oversized_overrides(file, subject);
-    if (format == TextFormat::config) subject.is_listed_if_clean = is_worth_listing(file);
-    set_setup_and_holder(file, loose, add_input(std::move(subject)));
+    if (format == TextFormat::config)
+      subject.is_listed_if_clean = should_list_without_findings(file);
+    set_tempo_setup_and_config_map(file, loose, add_input(std::move(subject)));
   }
 
   static void refuse_oversized_overrides(const TenantFile& file, Subject& subject) {
@@ -151,16 +155,16 @@ class GeneratedInputBuilder {
   // Returns whether to list this tempo.yaml in the report even if it has no findings. A file that
   // holds only chart defaults is listed only if the release has nothing else to show: no file with
   // tenants and no unreadable input.
-  [[nodiscard]] bool is_worth_listing(const TenantFile& config) const {
+  [[nodiscard]] bool should_list_without_findings(const TenantFile& config) const {
     if (config.kind != TenantFile::Kind::config) return false;
     return config.origin || config.is_written || (generated_.files.empty() && group_.gaps.empty());
   }
 
-  void set_setup_and_holder(const TenantFile& file, const LooseFile& loose,
-                            CheckInput& input) const {
+  void set_tempo_setup_and_config_map(const TenantFile& file, const LooseFile& loose,
+                                      CheckInput& input) const {
     const bool is_config = loose.format == TextFormat::config;
-    input.setup =
-        is_config ? build_config_setup(file, generated_) : build_tenants_setup(file, generated_);
+    input.setup = is_config ? build_setup_for_tempo_yaml(file, generated_)
+                            : build_setup_for_tenant_file(file, generated_);
     input.setup.image_tag = file.tempo.image_tag;
     input.setup.version_label = effective_version_label(file);
     input.setup.gaps = group_.gaps;
@@ -206,13 +210,13 @@ std::string effective_version_label(const TenantFile& file) {
 void add_chart_generated_files(const helm::TenantFiles& generated, const policy::Policy& policy,
                                const CheckOptions& options, ResolvedInputs& resolved,
                                InputGroup& group) {
-  GeneratedInputBuilder(generated, policy, options, resolved, group).add_all();
+  GeneratedInputBuilder(generated, policy, options, resolved, group).add_all_generated_files();
 }
 
 void add_helm_value_diagnostics(const helm::TenantFiles& generated, const CheckOptions& options,
                                 ResolvedInputs& resolved, InputGroup& group) {
   const auto add = [&](const TenantFile& file) {
-    Subject subject = make_rendered_subject({&file, 1}, options);
+    Subject subject = make_subject_for_generated_file({&file, 1}, options);
     // Helm did render these values, so drop any prediction that it would fail.
     std::erase_if(subject.changes, [](const Diagnostic& change) {
       return change.code == code::values_not_rendered.code;

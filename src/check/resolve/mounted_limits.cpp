@@ -21,23 +21,23 @@ namespace {
 
 using helm::TenantFile;
 
-struct RenderedLimits {
+struct TenantsChartOverrides {
   RenderedRelease* release = nullptr;
   TenantFile file;
   std::set<std::pair<std::string, std::uint32_t>> lines = {};  // see InputGroup::lines
   bool is_read = false;
 };
 
-std::vector<RenderedLimits> extract_rendered_limits(std::span<RenderedRelease> releases,
-                                                    const SourceText& source) {
-  std::vector<RenderedLimits> all_limits;
+std::vector<TenantsChartOverrides> extract_tenants_chart_overrides(
+    std::span<RenderedRelease> releases, const SourceText& source) {
+  std::vector<TenantsChartOverrides> all_limits;
   for (RenderedRelease& release : releases) {
     auto& files = release.generated->files;
     const auto limits_file =
         std::ranges::find_if_not(files, &std::string::empty, &TenantFile::config_map);
     if (limits_file == files.end()) continue;
-    RenderedLimits& limits =
-        all_limits.emplace_back(RenderedLimits{&release, std::move(*limits_file)});
+    TenantsChartOverrides& limits =
+        all_limits.emplace_back(TenantsChartOverrides{&release, std::move(*limits_file)});
     files.erase(limits_file);
     for (const auto& [rendered_position, values_position] : limits.file.origin.value().spots) {
       const Place place = source.place_of(values_position.line);
@@ -50,7 +50,7 @@ std::vector<RenderedLimits> extract_rendered_limits(std::span<RenderedRelease> r
 // Marks the overrides file of Tempo's own chart as replaced by the mounted file from tempo-tenants.
 // The replaced file is kept, because the chart still renders it, and pods read it until they
 // restart.
-void mark_chart_overrides_replaced(const discovery::MountedLimits& mounted,
+void mark_chart_overrides_replaced(const discovery::MountedTenantLimits& mounted,
                                    helm::TenantFiles& generated) {
   for (TenantFile& file : generated.files) {
     if (file.kind != TenantFile::Kind::overrides) continue;
@@ -66,8 +66,8 @@ void mark_chart_overrides_replaced(const discovery::MountedLimits& mounted,
 
 // Adds the overrides file from tempo-tenants to `reader`, the Tempo release that mounts it. If the
 // values of tempo-tenants are incomplete or secret, those of `reader` then count as such too.
-void add_limits_to_release(const RenderedLimits& limits, const std::string& path,
-                           RenderedRelease& reader) {
+void add_mounted_overrides_to_release(const TenantsChartOverrides& limits, const std::string& path,
+                                      RenderedRelease& reader) {
   const TenantFile& config = reader.generated->configs.back().back();
   TenantFile file = limits.file;
   file.tempo = config.tempo;
@@ -88,14 +88,14 @@ void add_limits_to_release(const RenderedLimits& limits, const std::string& path
   for (const auto& line : limits.lines) limits_group.lines->erase(line);
 }
 
-void hand_over_limits_if_read(const discovery::MountedLimits& mounted, RenderedLimits& limits,
-                              RenderedRelease& reader) {
+void attach_overrides_if_config_reads_them(const discovery::MountedTenantLimits& mounted,
+                                           TenantsChartOverrides& limits, RenderedRelease& reader) {
   TenantFile& config = reader.generated->configs.back().back();
   const auto path =
       overrides_file_path(config.text, config.tempo.some_expand_env, config.tempo.containers);
   if (path == mounted.path) {
     mark_chart_overrides_replaced(mounted, *reader.generated);
-    add_limits_to_release(limits, mounted.path, reader);
+    add_mounted_overrides_to_release(limits, mounted.path, reader);
     limits.is_read = true;
   } else if (path && config.is_whole && !limits.file.is_empty) {
     config.changes.push_back(
@@ -108,21 +108,23 @@ void hand_over_limits_if_read(const discovery::MountedLimits& mounted, RenderedL
 
 }  // namespace
 
-void move_limits_to_mounting_releases(std::span<RenderedRelease> releases,
-                                      const SourceText& source) {
-  std::vector<RenderedLimits> all_limits = extract_rendered_limits(releases, source);
+void move_overrides_to_releases_that_mount_them(std::span<RenderedRelease> releases,
+                                                const SourceText& source) {
+  std::vector<TenantsChartOverrides> all_limits = extract_tenants_chart_overrides(releases, source);
   for (RenderedRelease& reader : releases) {
     const discovery::Installation& tempo = *reader.group.installations.front();
     if (tempo.is_rendered || reader.generated->configs.size() != 1) continue;
-    for (const discovery::MountedLimits& mounted : tempo.mounted_limits) {
-      const auto limits = std::ranges::find_if(all_limits, [&](const RenderedLimits& candidate) {
-        return candidate.file.config_map == mounted.config_map &&
-               candidate.release->group.installations.front()->place == mounted.release;
-      });
-      if (limits != all_limits.end()) hand_over_limits_if_read(mounted, *limits, reader);
+    for (const discovery::MountedTenantLimits& mounted : tempo.mounted_limits) {
+      const auto limits =
+          std::ranges::find_if(all_limits, [&](const TenantsChartOverrides& candidate) {
+            return candidate.file.config_map == mounted.config_map &&
+                   candidate.release->group.installations.front()->place == mounted.release;
+          });
+      if (limits != all_limits.end())
+        attach_overrides_if_config_reads_them(mounted, *limits, reader);
     }
   }
-  for (RenderedLimits& limits : all_limits)
+  for (TenantsChartOverrides& limits : all_limits)
     if (!limits.is_read) limits.release->generated->files.push_back(std::move(limits.file));
 }
 

@@ -17,7 +17,7 @@ struct RenderedRelease {
 
 // Moves each overrides file that tempo-tenants renders to the Tempo releases that read it. A file
 // that no release reads stays with tempo-tenants. `source` holds the values of all releases.
-void move_limits_to_mounting_releases(std::span<RenderedRelease> releases,
-                                      const SourceText& source);
+void move_overrides_to_releases_that_mount_them(std::span<RenderedRelease> releases,
+                                                const SourceText& source);
 
 }  // namespace tempo_admission::check

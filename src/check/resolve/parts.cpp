@@ -64,7 +64,7 @@ bool is_read_by(const Installation& installation, const UnassignedFile& text,
 
 // Returns whether Tempo will read the generated file. It does not if a mounted file replaces it, or
 // if the file is empty only because the chart ignores the values key that holds the tenants.
-bool reaches_tempo(const TenantFile& file) {
+bool is_file_read_by_tempo(const TenantFile& file) {
   return !file.is_replaced && (!file.is_empty || file.origin);
 }
 
@@ -72,9 +72,9 @@ TextSource source_of_generated_file(const TenantFile& file) {
   return {.key = file.mounted_at, .config_map = file.mounted_at.empty() ? file.config_map : ""};
 }
 
-class PartCollector {
+class InstallationFileCollector {
  public:
-  explicit PartCollector(const policy::Policy& policy) : policy_(policy) {}
+  explicit InstallationFileCollector(const policy::Policy& policy) : policy_(policy) {}
 
   void add(const SourceText& source, const InputGroup& group) {
     if (group.made != nullptr) return add_generated_files(source, group);
@@ -94,11 +94,11 @@ class PartCollector {
     UnassignedFile unassigned{.text = {.format = file.format, .bytes = std::string(file.text)},
                               .source = {.key = source.file, .files = {{0, source.file}}},
                               .setup = input.setup};
-    set_placeholder_object(input, unassigned.source);
+    attach_placeholder_config_map(input, unassigned.source);
     assign_to_installations(unassigned, {{source.file}}, group);
   }
 
-  static void set_placeholder_object(const CheckInput& input, TextSource& source) {
+  static void attach_placeholder_config_map(const CheckInput& input, TextSource& source) {
     const auto* file = std::get_if<LooseFile>(&input.subject->asked);
     if (file == nullptr) return;
     source.object = build_placeholder_config_map(*input.subject, file->text).object;
@@ -131,7 +131,8 @@ class PartCollector {
   // container mounts takes precedence over the policy's keys.
   [[nodiscard]] std::vector<std::string> data_keys_for_format(
       const CheckInput& input, TextFormat format, const kube::Object& config_map) const {
-    std::vector<std::string> keys = policy::list_present_data_keys(policy_, format, config_map);
+    std::vector<std::string> keys =
+        policy::list_expected_keys_in_config_map(policy_, format, config_map);
     if (const auto mounted = input.holder.keys.find(format); mounted != input.holder.keys.end())
       keys = {mounted->second};
     return keys;
@@ -155,7 +156,7 @@ class PartCollector {
         if (bytes && is_one_of(key, data_keys_for_format(input, format, request->object))) {
           UnassignedFile text =
               make_embedded_file(input, {format, std::string(*bytes)}, key, setup);
-          text.source.holder.planned = selector_metadata_of(request->object, key);
+          text.source.holder.planned = metadata_for_rule_selectors(request->object, key);
           assign_to_installations(text, standalone, group);
         }
     }
@@ -187,7 +188,7 @@ class PartCollector {
       installation.gaps.push_back({{}, unread_value.path + ": " + unread_value.reason});
     if (installation.chart.name.empty() && !group.made->configs.empty())
       installation.chart.name = group.made->configs.back().back().tempo.chart;
-    if (!group.made->is_only_tenants_chart()) parts_.push_back({installation});
+    if (!group.made->has_tenants_chart_without_tempo()) parts_.push_back({installation});
     for (const helm::PossibleConfigs& renderings : group.made->configs)
       for (const TenantFile& rendered_config : renderings)
         add_generated_file(source, group, installation, rendered_config);
@@ -197,7 +198,7 @@ class PartCollector {
 
   void add_generated_file(const SourceText& source, const InputGroup& group,
                           Installation installation, const TenantFile& file) {
-    if (!reaches_tempo(file)) return;
+    if (!is_file_read_by_tempo(file)) return;
     if (group.installations.empty()) installation.place = source.place_of(file.position.line);
     if (group.is_secret) installation.gaps.push_back({{}, "values are in a Secret"});
     if (file.kind == TenantFile::Kind::config && !file.is_exact && !file.chart.empty())
@@ -221,7 +222,7 @@ class PartCollector {
                                   .bundled_store = file.tempo.bundled_store,
                                   .tenant_ids = file.tempo.tenant_ids}};
     for (const CheckInput& input : group.inputs)
-      if (input.subject->made.data() == &file) set_placeholder_object(input, text.source);
+      if (input.subject->made.data() == &file) attach_placeholder_config_map(input, text.source);
     for (const JoinedFiles::File& part : source.parts->files())
       text.source.files[part.lines_before] = part.name;
     add_part(std::move(installation), std::move(text));
@@ -234,7 +235,8 @@ class PartCollector {
 
 }  // namespace
 
-kube::PlannedObject selector_metadata_of(const kube::Object& object, const std::string& key) {
+kube::PlannedObject metadata_for_rule_selectors(const kube::Object& object,
+                                                const std::string& key) {
   kube::PlannedObject metadata{
       .name = std::string(object.name()), .key = key, .may_have_more_labels = false};
   for (const auto& [label, value] : object.labels().entries())
@@ -242,9 +244,9 @@ kube::PlannedObject selector_metadata_of(const kube::Object& object, const std::
   return metadata;
 }
 
-std::vector<ResolvedInstallation> collect_installation_parts(const policy::Policy& policy,
-                                                             const ResolvedInputs& resolved) {
-  PartCollector collector(policy);
+std::vector<ResolvedInstallation> collect_partial_installations(const policy::Policy& policy,
+                                                                const ResolvedInputs& resolved) {
+  InstallationFileCollector collector(policy);
   for (const Batch& batch : resolved.batches)
     for (const InputGroup& group : batch.groups) collector.add(*batch.source, group);
   return std::move(collector).take();

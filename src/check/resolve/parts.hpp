@@ -1,5 +1,5 @@
 // Pairs each of Tempo's files with the installation that reads it. Such a pair is a "part";
-// join_parts() later merges the parts into complete installations.
+// merge_partial_installations() later merges the parts into complete installations.
 #pragma once
 
 #include <string>
@@ -12,13 +12,13 @@
 
 namespace tempo_admission::check {
 
-// Returns partial installations for join_parts() to merge. Each holds at most one of Tempo's files,
-// and stays valid after `resolved` is destroyed.
-[[nodiscard]] std::vector<ResolvedInstallation> collect_installation_parts(
+// Returns partial installations for merge_partial_installations() to merge. Each holds at most one
+// of Tempo's files, and stays valid after `resolved` is destroyed.
+[[nodiscard]] std::vector<ResolvedInstallation> collect_partial_installations(
     const policy::Policy& policy, const ResolvedInputs& resolved);
 
 // Returns the name, labels and data key that rule selectors are matched against.
-[[nodiscard]] kube::PlannedObject selector_metadata_of(const kube::Object& object,
-                                                       const std::string& key);
+[[nodiscard]] kube::PlannedObject metadata_for_rule_selectors(const kube::Object& object,
+                                                              const std::string& key);
 
 }  // namespace tempo_admission::check

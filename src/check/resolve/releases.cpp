@@ -46,7 +46,7 @@ std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
     if (!instance) continue;
     const policy::Holder& holder = batches[index].groups.front().inputs.front().holder;
     const std::vector<std::string> keys =
-        policy::list_present_data_keys(policy, format, request.object);
+        policy::list_expected_keys_in_config_map(policy, format, request.object);
     for (const std::string& key : judged_keys(policy, {.request = request, .holder = holder})) {
       const auto text = request.object.data().find(key);
       if (!text || !is_one_of(key, keys)) continue;

@@ -62,19 +62,19 @@ class Resolver {
   void add_values(std::vector<NamedText> texts) {
     if (options_.installations.empty()) skip_encrypted_files("values", texts);
     if (!texts.empty() || !options_.installations.empty())
-      resolve_values(policy_, options_, texts, resolved_);
+      resolve_helm_values(policy_, options_, texts, resolved_);
   }
 
-  void report_unjudged_parts() {
+  void report_unchecked_contents() {
     for (Batch& batch : resolved_.batches)
       for (InputGroup& group : batch.groups)
-        for (CheckInput& input : group.inputs) report_unjudged_parts(*batch.source, input);
+        for (CheckInput& input : group.inputs) report_unchecked_contents(*batch.source, input);
     if (resolved_.subjects.size() == 1 && !options_.is_search && !options_.tempo.is_stored)
-      report_missed_rules(resolved_.subjects.front());
+      explain_rules_not_matching_service(resolved_.subjects.front());
   }
 
  private:
-  void report_missed_rules(const Subject& subject) {
+  void explain_rules_not_matching_service(const Subject& subject) {
     const auto* creation = std::get_if<Creation>(&subject.asked);
     if (creation == nullptr || creation->kind != "Service") return;
     if (const auto request = reader_.read(subject))
@@ -83,9 +83,9 @@ class Resolver {
 
   // Reports the contents of one object that no rule will check. An object that several
   // installations read has one input for each, and is reported only for the first.
-  void report_unjudged_parts(const SourceText& source, CheckInput& input) {
+  void report_unchecked_contents(const SourceText& source, CheckInput& input) {
     if (!input.subject->is_object()) return;
-    UnjudgedParts unjudged = find_unjudged_parts(policy_, input, options_.tempo, reader_);
+    UncheckedContents unjudged = find_unchecked_contents(policy_, input, options_.tempo, reader_);
     input.is_encrypted = unjudged.is_encrypted;
     if (std::exchange(last_reported_subject_, input.subject) == input.subject) return;
     for (NotJudgedObject& part : unjudged.parts) {
@@ -133,10 +133,10 @@ class Resolver {
                     .origins = {{file.key, yaml::TextOrigin()}}};  // positions need no translation
     Batch& batch = add_batch(is_config ? Batch::Kind::config : Batch::Kind::object, source,
                              std::move(subject));
-    for (InputGroup& group : batch.groups) set_holder_of_file(file, group.inputs.front());
+    for (InputGroup& group : batch.groups) set_standalone_file_source(file, group.inputs.front());
   }
 
-  void set_holder_of_file(const LooseFile& file, CheckInput& input) const {
+  void set_standalone_file_source(const LooseFile& file, CheckInput& input) const {
     policy::Holder& holder = input.holder;
     if (holder.is == policy::Holder::Is::object) holder.is = policy::Holder::Is::file;
     holder.keys = {{file.format, file.key}};
@@ -200,7 +200,7 @@ ResolvedInputs resolve(const policy::Policy& policy, const CheckOptions& options
       resolver.add_values(std::move(texts));
       break;
   }
-  resolver.report_unjudged_parts();
+  resolver.report_unchecked_contents();
   return resolved;
 }
 

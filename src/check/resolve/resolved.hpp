@@ -95,7 +95,7 @@ struct Batch {
 // Owns the parsed Helm values and the files generated from them, which point into those values.
 struct ParsedValues {
   discovery::Documents documents;
-  discovery::ValuesSurvey survey;
+  discovery::ReleasesInValuesFiles survey;
   std::deque<helm::ReleaseValues> merged;
   std::deque<helm::TenantFiles> generated;
 };

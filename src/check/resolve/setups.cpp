@@ -34,8 +34,8 @@ kube::PlannedObject planned_object_of(const discovery::TempoFile& file) {
 }
 
 // Returns the facts that apply to all containers of the installation, such as its files and its
-// Tempo version. setups_of() adds the flags that differ between containers.
-policy::Setup common_setup(const Installation& installation) {
+// Tempo version. distinct_container_setups() adds the flags that differ between containers.
+policy::Setup setup_shared_by_all_containers(const Installation& installation) {
   policy::Setup setup{.image_tag = installation.tempo_version, .gaps = installation.gaps};
   if (!installation.config.empty()) {
     const auto is_about_file = [](const Gap& gap) { return gap.kind == GapKind::file; };
@@ -56,8 +56,8 @@ policy::Setup common_setup(const Installation& installation) {
 
 // Returns one `Setup` for each group of containers that read tempo.yaml in the same way. Containers
 // are grouped by -config.expand-env, and by whether their -target is known.
-std::vector<policy::Setup> setups_of(const Installation& installation) {
-  const policy::Setup common = common_setup(installation);
+std::vector<policy::Setup> distinct_container_setups(const Installation& installation) {
+  const policy::Setup common = setup_shared_by_all_containers(installation);
   if (installation.readers.empty()) return {common};
   std::map<std::pair<bool, bool>, policy::Setup> by_flags;
   for (const discovery::WorkloadContainer& container : installation.readers) {
@@ -74,7 +74,7 @@ std::vector<policy::Setup> setups_of(const Installation& installation) {
 }
 
 // Records in `group` how the installation uses the file.
-void record_file_use(const discovery::TempoFile& file, InputGroup& group) {
+void record_how_file_is_deployed(const discovery::TempoFile& file, InputGroup& group) {
   group.is_secret = file.is_secret;
   group.inputs.resize(1);
   CheckInput& input = group.inputs.front();
@@ -94,7 +94,7 @@ void record_file_use(const discovery::TempoFile& file, InputGroup& group) {
 // Discards the container settings of an object that no known container reads. The object is then
 // checked as in the webhook, by the policy's selectors and its own labels. The contents of Tempo's
 // files and the namespace are kept.
-void clear_container_setup(InputGroup& group) {
+void discard_container_settings(InputGroup& group) {
   CheckInput& input = group.inputs.front();
   group.gaps.clear();
   input = {.setup = {.texts = std::move(input.setup.texts),
@@ -139,9 +139,9 @@ void SetupIndex::add(const Installation& installation, const CheckOptions& optio
     const bool takes_default = !file.object.empty() && file.namespace_name.empty();
     const std::string& namespace_name =
         takes_default ? options.namespace_name : file.namespace_name;
-    record_file_use(file, uses[{file.file, file.object, namespace_name}]);
+    record_how_file_is_deployed(file, uses[{file.file, file.object, namespace_name}]);
   }
-  for (const policy::Setup& setup : setups_of(installation)) {
+  for (const policy::Setup& setup : distinct_container_setups(installation)) {
     for (auto [key, group] : uses) {
       group.installations = {&installation};
       group.gaps = installation.gaps;
@@ -152,7 +152,7 @@ void SetupIndex::add(const Installation& installation, const CheckOptions& optio
       input.namespace_name = installation.place.namespace_name;
       const bool is_object = input.holder.is == policy::Holder::Is::object;
       if (is_object) input.seen_by_webhook.emplace();
-      if (is_object && installation.readers.empty()) clear_container_setup(group);
+      if (is_object && installation.readers.empty()) discard_container_settings(group);
       add_or_merge_group(std::move(group), groups_[key]);
     }
   }

@@ -24,8 +24,8 @@
 namespace tempo_admission::check {
 namespace {
 
-NotJudgedObject make_unjudged_part(const kube::AdmissionRequest& request, std::uint32_t line,
-                                   const std::string& key, const std::string& reason) {
+NotJudgedObject make_not_checked_entry(const kube::AdmissionRequest& request, std::uint32_t line,
+                                       const std::string& key, const std::string& reason) {
   const auto display_name = [](std::string_view name) {
     return std::string(name.starts_with(encrypted_value) ? "<encrypted>" : name);
   };
@@ -47,9 +47,9 @@ bool has_encrypted_value(const kube::JsonValue& value) {
 
 // For a ConfigMap or Secret, returns the encrypted keys that rules would check. For another kind,
 // returns the whole object if it may belong to Tempo.
-std::vector<NotJudgedObject> find_encrypted_parts(const policy::Policy& policy,
-                                                  const policy::Question& question,
-                                                  std::uint32_t line) {
+std::vector<NotJudgedObject> find_sops_encrypted_contents(const policy::Policy& policy,
+                                                          const policy::Question& question,
+                                                          std::uint32_t line) {
   const kube::AdmissionRequest& request = question.request;
   const auto object = request.object.json();
   const std::string reason = "encrypted with SOPS; check the decrypted manifest";
@@ -57,13 +57,13 @@ std::vector<NotJudgedObject> find_encrypted_parts(const policy::Policy& policy,
   for (const std::string& key : policy::judged_keys(policy, question)) {
     const auto is_encrypted_in = [&](auto map) { return has_encrypted_value(object[map][key]); };
     if (is_encrypted_in("data") || is_encrypted_in("stringData") || is_encrypted_in("binaryData"))
-      parts.push_back(make_unjudged_part(request, line, key, reason));
+      parts.push_back(make_not_checked_entry(request, line, key, reason));
   }
   if (request.is_core("ConfigMap") || request.is_core("Secret")) return parts;
   const bool may_belong_to_tempo = is_labelled_tempo(request.object) ||
                                    request.kind.kind.starts_with(encrypted_value) ||
                                    !policy::decide(policy, question).rules.empty();
-  if (may_belong_to_tempo) parts.push_back(make_unjudged_part(request, line, {}, reason));
+  if (may_belong_to_tempo) parts.push_back(make_not_checked_entry(request, line, {}, reason));
   return parts;
 }
 
@@ -77,7 +77,7 @@ std::string format_rule_suggestion(const policy::Policy& policy,
 }
 
 // Returns false for objects that cannot have anything to report, so that most need not be parsed.
-bool may_have_unjudged_parts(const Subject& subject) {
+bool may_have_unchecked_contents(const Subject& subject) {
   const auto* creation = std::get_if<Creation>(&subject.asked);
   return creation == nullptr || is_one_of(creation->kind, {"ConfigMap", "Secret", "Service"}) ||
          is_encrypted(creation->object);
@@ -89,20 +89,20 @@ bool is_labelled_tempo(const kube::Object& object) {
   return object.labels().find("app.kubernetes.io/name") == "tempo";
 }
 
-UnjudgedParts find_unjudged_parts(const policy::Policy& policy, const CheckInput& input,
-                                  const policy::Terms& terms, RequestReader& reader) {
+UncheckedContents find_unchecked_contents(const policy::Policy& policy, const CheckInput& input,
+                                          const policy::Terms& terms, RequestReader& reader) {
   const Subject& subject = *input.subject;
-  if (!may_have_unjudged_parts(subject)) return {};
+  if (!may_have_unchecked_contents(subject)) return {};
   auto request = reader.read(subject);
   if (!request) return {};  // the error is reported later, when the object is checked
   if (!input.namespace_name.empty()) request->namespace_name = input.namespace_name;
   const policy::Question question{.request = *request, .holder = input.holder, .terms = terms};
   if (has_encrypted_value(request->object.json()))
-    if (auto parts = find_encrypted_parts(policy, question, subject.line); !parts.empty())
+    if (auto parts = find_sops_encrypted_contents(policy, question, subject.line); !parts.empty())
       return {.parts = std::move(parts), .is_encrypted = true};
-  UnjudgedParts unjudged;
+  UncheckedContents unjudged;
   for (const policy::NotJudged& part : policy::not_judged(policy, question)) {
-    unjudged.parts.push_back(make_unjudged_part(*request, subject.line, part.key, part.reason));
+    unjudged.parts.push_back(make_not_checked_entry(*request, subject.line, part.key, part.reason));
     unjudged.parts.back().lacks_rule = part.lacks_rule;
     if (terms.is_stored)
       unjudged.parts.back().hint = format_rule_suggestion(policy, *request, part);

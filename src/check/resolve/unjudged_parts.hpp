@@ -14,7 +14,7 @@ namespace tempo_admission::check {
 
 [[nodiscard]] bool is_labelled_tempo(const kube::Object& object);
 
-struct UnjudgedParts {
+struct UncheckedContents {
   std::vector<NotJudgedObject> parts;  // the caller fills in `file`
   bool is_encrypted = false;  // SOPS has encrypted values that rules would read, so no rule runs
   std::optional<UnselectedService> unselected = {};  // the caller fills in `file`
@@ -22,8 +22,9 @@ struct UnjudgedParts {
 
 // Finds the data keys, or the whole object, that seem to belong to Tempo but that no rule will
 // check. `input.subject` must be a Kubernetes object or an AdmissionReview.
-[[nodiscard]] UnjudgedParts find_unjudged_parts(const policy::Policy& policy,
-                                                const CheckInput& input, const policy::Terms& terms,
-                                                RequestReader& reader);
+[[nodiscard]] UncheckedContents find_unchecked_contents(const policy::Policy& policy,
+                                                        const CheckInput& input,
+                                                        const policy::Terms& terms,
+                                                        RequestReader& reader);
 
 }  // namespace tempo_admission::check

@@ -73,24 +73,25 @@ JoinedFiles join_files(const std::vector<NamedText>& texts) {
 
 // Adds the lines of all keys and values in `value` to `group.lines`, including every line of a
 // multi-line string.
-void record_value_lines(const yaml::Value& value, const discovery::Documents& documents,
-                        InputGroup& group) {
+void record_source_lines_of_values(const yaml::Value& value, const discovery::Documents& documents,
+                                   InputGroup& group) {
   const auto [file, first_line, unused] = documents.place(value);
   const auto* text = std::get_if<std::string>(&value.scalar);
   const auto extra_lines = static_cast<std::uint32_t>(text ? std::ranges::count(*text, '\n') : 0);
   for (auto line = first_line; line <= first_line + extra_lines; ++line)
     group.lines->emplace(file, line);
-  for (const yaml::Value& item : value.items) record_value_lines(item, documents, group);
+  for (const yaml::Value& item : value.items) record_source_lines_of_values(item, documents, group);
   for (const yaml::Member& member : value.members) {
     const Place key = documents.place(member);
     group.lines->emplace(key.file, key.line);
-    record_value_lines(member.value, documents, group);
+    record_source_lines_of_values(member.value, documents, group);
   }
 }
 
 // If `gap` records a Helm parameter (as in --set) whose value is unknown, removes the scalar that
 // the parameter overrides, because the value in the file no longer applies.
-void remove_overridden_value(const Gap& gap, const std::string& subchart, yaml::Value& values) {
+void remove_value_overridden_by_parameter(const Gap& gap, const std::string& subchart,
+                                          yaml::Value& values) {
   if (gap.kind != GapKind::values || gap.only_value.empty()) return;
   const std::string path = subchart.empty() ? gap.only_value : subchart + '.' + gap.only_value;
   const auto names = names_in_path(path);
@@ -143,23 +144,25 @@ class ValuesResolver {
  private:
   // Returns true if a directory search found the releases, and false if the user listed values
   // files on the command line.
-  [[nodiscard]] bool are_releases_discovered() const { return !options_.installations.empty(); }
+  [[nodiscard]] bool are_releases_from_directory_search() const {
+    return !options_.installations.empty();
+  }
   [[nodiscard]] std::vector<const Installation*> find_releases();
   [[nodiscard]] std::vector<const yaml::Value*> find_operator_resources();
   [[nodiscard]] helm::Settings build_helm_settings(const Installation& installation,
                                                    const yaml::Value& values) const;
   [[nodiscard]] helm::OperatorContext build_operator_context(const yaml::Value& resource) const;
-  void apply_chart(const Installation& installation, bool shares_files,
-                   std::vector<RenderedRelease>& rendered_releases);
+  void render_release_from_values(const Installation& installation, bool shares_files,
+                                  std::vector<RenderedRelease>& rendered_releases);
   void report_unchecked_service_annotations(const yaml::Value& values);
   void add_release(RenderedRelease release);
-  void add_groups_by_image(const InputGroup& base_group, const helm::TenantFiles& generated);
+  void add_input_group_per_image(const InputGroup& base_group, const helm::TenantFiles& generated);
   void report_unread_value(const helm::UnreadValue& value, const InputGroup& group);
   void add_chart_version_notes(const helm::TenantFiles& generated);
   void report_assumed_tempo_version(const helm::TenantFiles& generated);
   [[nodiscard]] bool is_chart_guessed(const Installation& installation,
                                       const helm::TenantFiles& generated) const;
-  void list_in_report(const InputGroup& group, const helm::TenantFiles& generated);
+  void add_release_to_report(const InputGroup& group, const helm::TenantFiles& generated);
   void add_message_once(std::string message, std::vector<std::string>& messages) {
     if (seen_messages_.insert(message).second) messages.push_back(std::move(message));
   }
@@ -177,7 +180,7 @@ class ValuesResolver {
 };
 
 std::vector<const Installation*> ValuesResolver::find_releases() {
-  if (are_releases_discovered())
+  if (are_releases_from_directory_search())
     return {options_.installations.begin(), options_.installations.end()};
   std::vector<std::string> names;
   for (const auto& file : files_.files()) names.push_back(file.name);
@@ -194,11 +197,11 @@ void ValuesResolver::add_releases() {
   const std::vector<const Installation*> installations = find_releases();
   std::vector<RenderedRelease> rendered_releases;
   for (const Installation* installation : installations)
-    apply_chart(*installation, installations.size() > 1, rendered_releases);
-  move_limits_to_mounting_releases(rendered_releases, source_);
+    render_release_from_values(*installation, installations.size() > 1, rendered_releases);
+  move_overrides_to_releases_that_mount_them(rendered_releases, source_);
   for (RenderedRelease& release : rendered_releases) add_release(std::move(release));
   run_.report.files += files_.files().size() - parsed_.survey.failures.size();
-  if (are_releases_discovered()) return;
+  if (are_releases_from_directory_search()) return;
   add_operator_resources();
   if (!empty_input_note_.empty() && run_.failures.empty() && run_.report.not_judged.empty())
     run_.notes.push_back(empty_input_note_);
@@ -215,14 +218,14 @@ helm::Settings ValuesResolver::build_helm_settings(const Installation& installat
   // In a directory search, --chart applies only to files that may be values for a Tempo chart. So
   // it is ignored for a file that declares tenants for the tempo-tenants chart.
   const bool is_declaration = helm::has_short_form(values) && helm::has_form_of_declaration(values);
-  if (is_declaration && are_releases_discovered()) settings.chart = {};
+  if (is_declaration && are_releases_from_directory_search()) settings.chart = {};
   if (options_.tempo.upgraded_from && options_.tempo.version)
     settings.upgrade_to = to_string(options_.tempo.version->version);
   return settings;
 }
 
-void ValuesResolver::apply_chart(const Installation& installation, bool shares_files,
-                                 std::vector<RenderedRelease>& rendered_releases) {
+void ValuesResolver::render_release_from_values(const Installation& installation, bool shares_files,
+                                                std::vector<RenderedRelease>& rendered_releases) {
   discovery::MergedValues merged = merge_values(*installation.release, parsed_.documents);
   for (std::string& failure : merged.failures) add_message_once(std::move(failure), run_.failures);
   InputGroup group{.installations = {&installation},
@@ -236,15 +239,15 @@ void ValuesResolver::apply_chart(const Installation& installation, bool shares_f
   const auto is_about_file = [](const Gap& gap) { return gap.kind == GapKind::file; };
   values.release.is_complete = std::ranges::all_of(group.gaps, is_about_file) && !may_be_a_layer;
   for (const Gap& gap : group.gaps)
-    remove_overridden_value(gap, values.release.subchart, values.merged);
+    remove_value_overridden_by_parameter(gap, values.release.subchart, values.merged);
   values.start = parsed_.documents.position(installation.place.file, installation.place.line);
   if (shares_files) {
     group.lines.emplace();
-    record_value_lines(values.merged, parsed_.documents, group);
+    record_source_lines_of_values(values.merged, parsed_.documents, group);
   }
   helm::TenantFiles& generated = parsed_.generated.emplace_back(helm::tenant_files(
       values, parsed_.documents.texts(), build_helm_settings(installation, values.merged)));
-  if (merged.is_enabled && are_releases_discovered())
+  if (merged.is_enabled && are_releases_from_directory_search())
     run_.exposed_services[&installation] =
         discovery::find_release_services({.installation = installation,
                                           .values = values,
@@ -272,15 +275,15 @@ void ValuesResolver::add_release(RenderedRelease release) {
                                groups_.emplace_back(std::move(group)));
     return;
   }
-  add_groups_by_image(group, generated);
+  add_input_group_per_image(group, generated);
   add_chart_version_notes(generated);
   report_assumed_tempo_version(generated);
-  list_in_report(group, generated);
+  add_release_to_report(group, generated);
 }
 
 // Adds one group for each image, because different Tempo versions read the same files differently.
-void ValuesResolver::add_groups_by_image(const InputGroup& base_group,
-                                         const helm::TenantFiles& generated) {
+void ValuesResolver::add_input_group_per_image(const InputGroup& base_group,
+                                               const helm::TenantFiles& generated) {
   const auto add = [&](const helm::TenantFiles& files) {
     add_chart_generated_files(files, policy_, options_, resolved_,
                               groups_.emplace_back(base_group));
@@ -320,7 +323,7 @@ helm::OperatorContext ValuesResolver::build_operator_context(const yaml::Value& 
 
 void ValuesResolver::add_operator_resources() {
   for (const yaml::Value* resource : find_operator_resources()) {
-    add_groups_by_image(
+    add_input_group_per_image(
         {}, parsed_.generated.emplace_back(helm::operator_files(
                 *resource, parsed_.documents.texts(), build_operator_context(*resource))));
     empty_input_note_.clear();
@@ -343,7 +346,7 @@ void ValuesResolver::report_unread_value(const helm::UnreadValue& value, const I
 // Releases from a directory search need no notes, because the report's list of installations
 // already shows what is unknown about them.
 void ValuesResolver::add_chart_version_notes(const helm::TenantFiles& generated) {
-  if (are_releases_discovered()) return;
+  if (are_releases_from_directory_search()) return;
   for (const std::string& charts : generated.assumed)
     add_message_once("read as values of " + charts + "; name another version with --chart",
                      run_.notes);
@@ -383,8 +386,8 @@ void ValuesResolver::report_assumed_tempo_version(const helm::TenantFiles& gener
 // values. With --values this is always false, because a note reports the guess instead.
 bool ValuesResolver::is_chart_guessed(const Installation& installation,
                                       const helm::TenantFiles& generated) const {
-  return are_releases_discovered() && !generated.configs.empty() && options_.chart.name.empty() &&
-         !helm::is_in_table(installation.chart.name);
+  return are_releases_from_directory_search() && !generated.configs.empty() &&
+         options_.chart.name.empty() && !helm::is_in_table(installation.chart.name);
 }
 
 // Returns the chart name to suggest to the user. A chart directory such as charts/tempo, as in
@@ -400,7 +403,8 @@ std::string chart_to_suggest(const Installation& installation, const helm::Tenan
 
 // Adds the release to the report's list of installations, with the reasons why it is only partly
 // checked, and with the Tempo version that follows from its chart and values.
-void ValuesResolver::list_in_report(const InputGroup& group, const helm::TenantFiles& generated) {
+void ValuesResolver::add_release_to_report(const InputGroup& group,
+                                           const helm::TenantFiles& generated) {
   CheckReport& report = run_.report;
   std::vector<Gap> gaps = group.gaps;
   if (gaps.empty() && is_chart_guessed(*group.installations.front(), generated))
@@ -420,7 +424,8 @@ void ValuesResolver::list_in_report(const InputGroup& group, const helm::TenantF
   if (!generated.unread.empty()) listed_installation.is_complete = false;
   for (const helm::UnreadValue& value : generated.unread) report_unread_value(value, group);
   if (generated.configs.empty()) {
-    if (!are_releases_discovered() || generated.has_tenants_chart) report.installations.pop_back();
+    if (!are_releases_from_directory_search() || generated.has_tenants_chart)
+      report.installations.pop_back();
     return;
   }
   const helm::TenantFile& config = generated.newest_config();
@@ -430,8 +435,8 @@ void ValuesResolver::list_in_report(const InputGroup& group, const helm::TenantF
 
 }  // namespace
 
-void resolve_values(const policy::Policy& policy, const CheckOptions& options,
-                    const std::vector<NamedText>& values, ResolvedInputs& resolved) {
+void resolve_helm_values(const policy::Policy& policy, const CheckOptions& options,
+                         const std::vector<NamedText>& values, ResolvedInputs& resolved) {
   ValuesResolver resolver(policy, options, values, resolved);
   resolver.add_releases();
   resolver.finish(Batch::Kind::values);

@@ -11,8 +11,8 @@
 namespace tempo_admission::check {
 
 // Merges the values files in order, and adds one batch for all releases in them.
-void resolve_values(const policy::Policy& policy, const CheckOptions& options,
-                    const std::vector<NamedText>& values, ResolvedInputs& resolved);
+void resolve_helm_values(const policy::Policy& policy, const CheckOptions& options,
+                         const std::vector<NamedText>& values, ResolvedInputs& resolved);
 
 // A cheap test for whether the text may contain a TempoStack or TempoMonolithic.
 [[nodiscard]] inline bool mentions_operator(const std::string& text) {

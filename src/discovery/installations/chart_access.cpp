@@ -28,12 +28,12 @@ namespace {
 constexpr const char* pod_name_label = "app.kubernetes.io/name";
 
 // A Helm value that exposes Tempo's own ports outside the cluster.
-struct ExposingKey {
+struct PortExposingHelmValue {
   std::string_view path;
   std::string_view values = "true";
   std::string_view required_switch = {};  // a second value that must also be true
 };
-constexpr auto exposing_keys = std::to_array<ExposingKey>({
+constexpr auto exposing_keys = std::to_array<PortExposingHelmValue>({
     {"ingress.enabled"},
     {"queryFrontend.ingress.enabled", "true", "queryFrontend.query.enabled"},
     {"tempoQuery.ingress.enabled"},
@@ -42,12 +42,13 @@ constexpr auto exposing_keys = std::to_array<ExposingKey>({
     {"service.type", "LoadBalancer NodePort"},
 });
 
-class ChartAccess {
+class AccessObjectCollector {
  public:
-  ChartAccess(const Installation& release, const Documents& documents, ReleaseAccess& access)
+  AccessObjectCollector(const Installation& release, const Documents& documents,
+                        ReleaseAccessObjects& access)
       : release_(release), documents_(documents), access_(access) {}
 
-  void add_tenants_chart(const Value& values) {
+  void add_tenants_chart_access_objects(const Value& values) {
     const bool has_tokens =
         !members_at(values, "tenantsByName").empty() || !items_at(values, "tokens").empty();
     if (has_tokens && text_at_or(values, "backend", "gateway") == "gateway")
@@ -66,25 +67,25 @@ class ChartAccess {
                                       "'networkPolicy.alsoFrom'", std::move(pods)});
   }
 
-  void add_tempo(const Value& values) {
-    add_pods(values, "distributor", "distributor");
-    add_pods(values, "query-frontend", "queryFrontend");
+  void add_tempo_chart_pods_and_access(const Value& values) {
+    add_component_pod_labels(values, "distributor", "distributor");
+    add_component_pod_labels(values, "query-frontend", "queryFrontend");
     const std::string name = helm_fullname(release_name().value_or("tempo"), values);
     for (const char* suffix : {"", "-distributor", "-distributor-discovery", "-query-frontend",
                                "-query-frontend-discovery", "-querier"})
       access_.tempo.services.insert(name + suffix);
     if (const std::string config = helm::token_gateway_config(values); !config.empty())
       access_.own_objects.push_back({classify_gateway(config), release_.place});
-    for (const ExposingKey& key : exposing_keys) add_if_exposed(values, key);
+    for (const PortExposingHelmValue& key : exposing_keys) add_ingress_if_enabled(values, key);
     for (const std::string routes : {"route", "queryFrontend.route"})
       for (const Member& route : members_at(values, routes))
-        add_if_exposed(values, {routes + '.' + route.key + ".enabled"});
+        add_ingress_if_enabled(values, {routes + '.' + route.key + ".enabled"});
     for (const Value& object : items_at(values, "extraObjects"))
       add_access_object(object, place_of(object, "kind"), access_.own_objects);
   }
 
  private:
-  using Kind = AccessObject::Kind;
+  using Kind = TenantAccessObject::Kind;
 
   [[nodiscard]] std::optional<std::string> release_name() const {
     if (release_.tool == Tool::values || release_.exposed.endpoints.empty()) return std::nullopt;
@@ -99,7 +100,8 @@ class ChartAccess {
     return place.file.empty() ? release_.place : place;
   }
 
-  void add_pods(const Value& values, const char* component, const std::string& block) {
+  void add_component_pod_labels(const Value& values, const char* component,
+                                const std::string& block) {
     PodLabels labels{{pod_name_label, text_at_or(values, "nameOverride", "tempo")},
                      {"app.kubernetes.io/instance", release_name()},
                      {"app.kubernetes.io/component", component},
@@ -116,7 +118,7 @@ class ChartAccess {
     access_.tempo.pods.push_back(std::move(labels));
   }
 
-  void add_if_exposed(const Value& values, const ExposingKey& key) {
+  void add_ingress_if_enabled(const Value& values, const PortExposingHelmValue& key) {
     if (is_listed(text_at(values, key.path), key.values) &&
         (key.required_switch.empty() || text_at(values, key.required_switch) == "true"))
       access_.own_objects.push_back(
@@ -125,12 +127,12 @@ class ChartAccess {
 
   const Installation& release_;
   const Documents& documents_;
-  ReleaseAccess& access_;
+  ReleaseAccessObjects& access_;
 };
 
 // Returns whether the missing information could add whole keys to the values. It cannot if it is an
 // unknown variable or --set parameter, which affects only one value, such as a password.
-bool may_hide_keys(const Gap& gap) {
+bool may_hide_helm_value_keys(const Gap& gap) {
   return gap.kind == GapKind::patch || (gap.kind == GapKind::values && gap.only_value.empty());
 }
 
@@ -142,14 +144,16 @@ std::string helm_fullname(std::string release_name, const Value& values) {
   return text_at_or(values, "fullnameOverride", std::move(release_name));
 }
 
-ReleaseAccess read_release_access(const Installation& release, Documents& documents) {
+ReleaseAccessObjects read_release_access_objects(const Installation& release,
+                                                 Documents& documents) {
   const MergedValues merged = merge_values(release.release.value(), documents);
   if (!merged.is_enabled || !merged.failures.empty()) return {};
-  ReleaseAccess access{.is_complete = std::ranges::none_of(release.gaps, may_hide_keys) &&
-                                      std::ranges::none_of(merged.gaps, may_hide_keys)};
-  ChartAccess chart(release, documents, access);
+  ReleaseAccessObjects access{.is_complete =
+                                  std::ranges::none_of(release.gaps, may_hide_helm_value_keys) &&
+                                  std::ranges::none_of(merged.gaps, may_hide_helm_value_keys)};
+  AccessObjectCollector chart(release, documents, access);
   if (const Value* values = helm::find_tenants_chart_values(merged.values))
-    chart.add_tenants_chart(*values);
+    chart.add_tenants_chart_access_objects(*values);
   const Value none{};
   const Value* subchart_values = find_path(merged.values.merged, merged.values.release.subchart);
   const Value& values = subchart_values == nullptr ? none : *subchart_values;
@@ -157,7 +161,7 @@ ReleaseAccess read_release_access(const Installation& release, Documents& docume
       release.tool == Tool::values && release.chart.name.empty() && access.shared_objects.empty();
   if (is_standalone_tempo ||
       is_listed(helm::base_name(release.chart.name), "tempo tempo-distributed"))
-    chart.add_tempo(values);
+    chart.add_tempo_chart_pods_and_access(values);
   return access;
 }
 

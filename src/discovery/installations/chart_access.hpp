@@ -17,19 +17,20 @@ namespace tempo_admission::discovery {
 
 using PodLabels = std::map<std::string, std::optional<std::string>>;  // nullopt matches any value
 
-struct TempoNetwork {
+struct TempoPodsAndServices {
   std::vector<PodLabels> pods = {};  // Tempo's pods that accept a tenant header without a token
   std::set<std::string> services = {};
 };
 
-struct ReleaseAccess {
-  TempoNetwork tempo = {};                     // has no pods if the release does not run Tempo
-  std::vector<AccessObject> own_objects = {};  // apply only to this release's Tempo
-  std::vector<AccessObject> shared_objects = {};
+struct ReleaseAccessObjects {
+  TempoPodsAndServices tempo = {};  // has no pods if the release does not run Tempo
+  std::vector<TenantAccessObject> own_objects = {};  // apply only to this release's Tempo
+  std::vector<TenantAccessObject> shared_objects = {};
   bool is_complete = true;  // false if missing values could add or remove any of these objects
 };
 
-[[nodiscard]] ReleaseAccess read_release_access(const Installation& release, Documents& documents);
+[[nodiscard]] ReleaseAccessObjects read_release_access_objects(const Installation& release,
+                                                               Documents& documents);
 
 // Computes the template "tempo.fullname" from the charts' _helpers.tpl.
 [[nodiscard]] std::string helm_fullname(std::string release_name, const yaml::Value& values);

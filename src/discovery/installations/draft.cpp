@@ -21,8 +21,8 @@
 namespace tempo_admission::discovery {
 namespace {
 
-void apply_correction(InstallationDraft& draft, const Correction& comment,
-                      const std::string& file) {
+void apply_correction_comment(InstallationDraft& draft, const Correction& comment,
+                              const std::string& file) {
   Installation& installation = draft.installation;
   const auto at = comment.value.find('@');
   const auto chart = comment.value.substr(0, at);
@@ -60,8 +60,8 @@ std::vector<std::string> files_read_by(const InstallationDraft& draft) {
 // Applies each "# tempo-admission/" comment to the first installation declared below it. If there
 // is none below, it applies to the file's last installation. In a file that declares none at all,
 // it applies to every installation that reads the file.
-void apply_corrections(const Repository& repository, std::vector<InstallationDraft>& drafts,
-                       std::vector<Gap>& unread_files) {
+void apply_correction_comments(const Repository& repository, std::vector<InstallationDraft>& drafts,
+                               std::vector<Gap>& unread_files) {
   std::map<std::string, std::multimap<std::uint32_t, InstallationDraft*>>
       declared_in_file;  // by file and line
   std::map<std::string, std::set<InstallationDraft*>> readers_of_file;
@@ -77,7 +77,8 @@ void apply_corrections(const Repository& repository, std::vector<InstallationDra
           drafts_by_line.empty()
               ? readers_of_file[facts.file]
               : std::set{(next == drafts_by_line.end() ? std::prev(next) : next)->second};
-      for (InstallationDraft* draft : targets) apply_correction(*draft, comment, facts.file);
+      for (InstallationDraft* draft : targets)
+        apply_correction_comment(*draft, comment, facts.file);
       if (targets.empty())
         unread_files.push_back({{facts.file, comment.line},
                                 "no installation reads the file with this comment",
@@ -86,10 +87,10 @@ void apply_corrections(const Repository& repository, std::vector<InstallationDra
   }
 }
 
-void finalize_chart(Installation& installation) {
+void finalize_chart_version_and_layers(Installation& installation) {
   if (installation.needs_rendering) {
     installation.release.reset();
-    installation.gaps = {unknown_chart_gap(installation.place)};
+    installation.gaps = {make_unknown_chart_gap(installation.place)};
   }
   if (!installation.release) return;
   Release& release = *installation.release;
@@ -114,9 +115,9 @@ void finalize_chart(Installation& installation) {
 // kustomization, so that the two can be distinguished.
 void finalize_drafts(std::vector<InstallationDraft>& drafts, const Repository& repository,
                      std::vector<Gap>& unread_files) {
-  apply_corrections(repository, drafts, unread_files);
+  apply_correction_comments(repository, drafts, unread_files);
   std::erase_if(drafts, [](const InstallationDraft& draft) { return !draft.is_tempo; });
-  std::map<std::string, std::set<const Scope*>> scopes;  // by installation location
+  std::map<std::string, std::set<const DeploymentScope*>> scopes;  // by installation location
   for (const InstallationDraft& draft : drafts)
     scopes[draft.installation.place.text()].insert(draft.scope);
   for (InstallationDraft& draft : drafts) {
@@ -128,7 +129,7 @@ void finalize_drafts(std::vector<InstallationDraft>& drafts, const Repository& r
     // need this, because its namespace is in `recipe`.
     if (!installation.release)
       installation.place.namespace_name = draft.declared_place.namespace_name;
-    finalize_chart(installation);
+    finalize_chart_version_and_layers(installation);
   }
 }
 

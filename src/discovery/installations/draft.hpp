@@ -18,7 +18,7 @@
 
 namespace tempo_admission::discovery {
 
-[[nodiscard]] inline Gap unknown_chart_gap(Place place) {
+[[nodiscard]] inline Gap make_unknown_chart_gap(Place place) {
   return {.place = std::move(place),
           .reason = "its chart or its values cannot be read; render it first, with helm template",
           .kind = GapKind::file,
@@ -27,7 +27,7 @@ namespace tempo_admission::discovery {
 
 struct InstallationDraft {
   Installation installation;
-  const Scope* scope = nullptr;
+  const DeploymentScope* scope = nullptr;
   bool is_tempo = true;  // the chart or a Tempo-specific setting identifies Tempo
   std::vector<ServiceEndpoint> endpoints = {};
   Address config = {};        // the tempo.yaml that the containers read
@@ -40,18 +40,19 @@ struct InstallationDraft {
 // tempo.yaml. A ConfigMap that has Tempo's label and files also gets a draft if no container mounts
 // it. Adds the files that the containers read to `used_files`.
 [[nodiscard]] std::vector<InstallationDraft> find_container_installations(
-    const Scopes& scopes, Repository& repository, std::set<std::string>& used_files);
+    const DeploymentScopes& scopes, Repository& repository, std::set<std::string>& used_files);
 
 // Returns a draft installation for each Helm release, whatever its chart. Values that no release
 // refers to get a separate draft, with the most likely chart. Adds the values files to
 // `used_files`, but does not merge them.
 [[nodiscard]] std::vector<InstallationDraft> find_release_installations(
-    const Scopes& scopes, Repository& repository, std::set<std::string>& used_files);
+    const DeploymentScopes& scopes, Repository& repository, std::set<std::string>& used_files);
 
 // Pairs each tempo.yaml that no container mounts with the overrides file that it refers to, and
 // removes the separate draft of that overrides file. The match must be unique: exactly one file of
 // that name in the same release, in tempo.yaml's directory or in one above or below it.
-void pair_unmounted_files(std::vector<InstallationDraft>& drafts, Documents& documents);
+void pair_unmounted_configs_with_overrides(std::vector<InstallationDraft>& drafts,
+                                           Documents& documents);
 
 // Applies the user's "# tempo-admission/" comments, removes the drafts that are not Tempo, and sets
 // each installation's location. Marks releases of unknown charts as only partly known. A comment
@@ -66,14 +67,15 @@ void finalize_drafts(std::vector<InstallationDraft>& drafts, const Repository& r
 
 // Finalizes the drafts and moves them into `result`, together with their exposed Services and the
 // addresses found in all files.
-void finish_survey(std::vector<InstallationDraft> drafts, const Scopes& scopes,
+void finish_survey(std::vector<InstallationDraft> drafts, const DeploymentScopes& scopes,
                    Repository& repository, Survey& result);
 
 // Like finish_survey(), but also plans the Helm, kustomize and Compose commands for --render. A
 // local chart that contains Tempo then counts as an installation. If an installation cannot be
 // rendered, its `gaps` get the reason, or a command for the user to run.
-void finish_survey_with_renders(std::vector<InstallationDraft> drafts, const Scopes& scopes,
-                                const std::string& namespace_name, Repository& repository,
-                                Survey& result);
+void finish_survey_and_plan_rendering(std::vector<InstallationDraft> drafts,
+                                      const DeploymentScopes& scopes,
+                                      const std::string& namespace_name, Repository& repository,
+                                      Survey& result);
 
 }  // namespace tempo_admission::discovery

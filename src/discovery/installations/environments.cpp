@@ -33,8 +33,8 @@ void add_env_file(const std::string& file, Repository& repository, helm::Environ
 }
 
 // Adds the variables from the `envs` files of the generators that create this object.
-void add_generated_env(const std::string& kustomization, const ConfigObject& config_object,
-                       Repository& repository, helm::Environment& data) {
+void add_generator_env_files(const std::string& kustomization, const ConfigObject& config_object,
+                             Repository& repository, helm::Environment& data) {
   const char* list =
       config_object.name.starts_with("Secret/") ? "secretGenerator" : "configMapGenerator";
   for (const Value& generator : items_at(repository.documents.root_value_of(kustomization), list)) {
@@ -80,7 +80,7 @@ helm::Environment fingerprint_config_object(const ConfigObject* config_object,
   // there.
   for (const Gap& gap : config_object->origin.gaps)
     if (is_kustomization(gap.place.file))
-      add_generated_env(gap.place.file, *config_object, repository, data);
+      add_generator_env_files(gap.place.file, *config_object, repository, data);
   for (const Entry& entry : config_object->entries) {
     if (entry.is_replaced) continue;
     const auto file = repository.source_file_of(entry);
@@ -91,7 +91,7 @@ helm::Environment fingerprint_config_object(const ConfigObject* config_object,
   return data;
 }
 
-void add_config_object_fingerprints(InstallationDraft& draft, const Scopes& scopes,
+void add_config_object_fingerprints(InstallationDraft& draft, const DeploymentScopes& scopes,
                                     Repository& repository) {
   Installation& installation = draft.installation;
   if (installation.tool == Tool::tempo_operator)

@@ -16,7 +16,7 @@ namespace tempo_admission::discovery {
 
 // Records fingerprints of the ConfigMaps and Secrets that a Tempo release loads through `extraEnv`
 // or `extraEnvFrom`, or of an operator resource's storage Secret.
-void add_config_object_fingerprints(InstallationDraft& draft, const Scopes& scopes,
+void add_config_object_fingerprints(InstallationDraft& draft, const DeploymentScopes& scopes,
                                     Repository& repository);
 
 }  // namespace tempo_admission::discovery

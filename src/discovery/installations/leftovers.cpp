@@ -42,7 +42,7 @@ bool matches(std::string_view text, const RE2& expression) {
 
 // Returns whether a file with this name may deploy something. Excludes vendored code,
 // documentation, tests and the configuration of update bots.
-bool may_deploy(std::string_view file) {
+bool may_be_deployment_file(std::string_view file) {
   static const RE2 excluded_paths(
       R"((^|/)(node_modules|vendor|venv|site-packages|docs?|testdata)/|_test\.go$|[.-]lock\.|)"
       R"(renovate|dependabot|updatecli|jsonnetfile|mkdocs|\.md\.|(^|/)(package\.json$|test_\w+\.py$))",
@@ -55,7 +55,7 @@ bool may_deploy(std::string_view file) {
 }
 
 // Recognizes a Grafana dashboard, and a release that Helmfile does not install.
-bool deploys_nothing(std::string_view text) {
+bool is_dashboard_or_disabled_release(std::string_view text) {
   return has_any_word(text, {"\"panels\"", "installed: false"});
 }
 
@@ -109,14 +109,15 @@ bool declares_tempo(const Declarations& declared) {
          std::ranges::any_of(declared.containers, &Container::is_clearly_tempo);
 }
 
-std::optional<Gap> find_leftover_gap(const std::string& file, const Repository& repository) {
+std::optional<Gap> detect_unrecognized_tempo_deployment(const std::string& file,
+                                                        const Repository& repository) {
   const FileFacts& facts = repository.facts_of(file);
   if (declares_tempo(facts.declared)) return std::nullopt;
   Documents scratch_documents = repository.documents.with_empty_cache();
   const auto text = scratch_documents.text(file).value_or("");
   if (!has_any_word(text, {"tempo", "lgtm-"}) && facts.content != Content::values)
     return std::nullopt;
-  if (deploys_nothing(text)) return std::nullopt;
+  if (is_dashboard_or_disabled_release(text)) return std::nullopt;
   if (const auto line = find_line_mentioning_tempo(text))
     return Gap{{file, *line},
                "names Tempo's chart or image in a way that is not followed; check what it deploys",
@@ -131,7 +132,7 @@ std::optional<Gap> find_leftover_gap(const std::string& file, const Repository& 
 
 // Returns whether the earlier search already found that the file does not mention Tempo. That
 // search read every non-hidden YAML file, and kept facts for all that mention Tempo.
-bool is_ruled_out(const std::string& file, const Repository& repository) {
+bool is_known_not_to_mention_tempo(const std::string& file, const Repository& repository) {
   return (file.ends_with(".yaml") || file.ends_with(".yml")) && !has_any_word('/' + file, {"/."}) &&
          repository.facts_of(file).file.empty();
 }
@@ -147,15 +148,17 @@ void add_installation_files(const Installation& installation, std::set<std::stri
 }  // namespace
 
 std::optional<Place> mention_of_tempo(const std::string& file, const ReadFile& read) {
-  const auto text = may_deploy(file) ? read(file) : std::nullopt;
-  const auto line =
-      text && !deploys_nothing(*text) ? find_line_mentioning_tempo(*text) : std::nullopt;
+  const auto text = may_be_deployment_file(file) ? read(file) : std::nullopt;
+  const auto line = text && !is_dashboard_or_disabled_release(*text)
+                        ? find_line_mentioning_tempo(*text)
+                        : std::nullopt;
   return line ? std::optional(Place{file, *line}) : std::nullopt;
 }
 
-void add_gaps_for_leftover_files(std::span<const Installation> installations,
-                                 std::set<std::string> accounted_files,
-                                 const Repository& repository, std::vector<Gap>& unread_files) {
+void report_unrecognized_tempo_deployments(std::span<const Installation> installations,
+                                           std::set<std::string> accounted_files,
+                                           const Repository& repository,
+                                           std::vector<Gap>& unread_files) {
   std::set<std::string> listed_charts;
   for (const Installation& installation : installations)
     add_installation_files(installation, accounted_files);
@@ -163,11 +166,12 @@ void add_gaps_for_leftover_files(std::span<const Installation> installations,
     accounted_files.insert(gap.place.file);
     listed_charts.insert(gap.place.file.substr(0, gap.place.file.rfind("templates/")));
   }
-  for (const std::string_view name : repository.names.with_prefix("")) {
+  for (const std::string_view name : repository.names.files_with_prefix("")) {
     const std::string file(name);
-    if (accounted_files.contains(file) || is_ruled_out(file, repository) || !may_deploy(file))
+    if (accounted_files.contains(file) || is_known_not_to_mention_tempo(file, repository) ||
+        !may_be_deployment_file(file))
       continue;
-    auto gap = find_leftover_gap(file, repository);
+    auto gap = detect_unrecognized_tempo_deployment(file, repository);
     if (!gap || is_in_vendored_chart(file, repository)) continue;
     const auto chart = find_chart_for_values(file, repository);
     if (!chart || !listed_charts.contains(std::string(*chart)))

@@ -17,8 +17,9 @@ namespace tempo_admission::discovery {
 // understand. Such a file has Helm values for Tempo, or is deployment code that mentions Tempo's
 // chart or image. Skips files that are in `accounted_files`, belong to an installation, or are
 // already listed.
-void add_gaps_for_leftover_files(std::span<const Installation> installations,
-                                 std::set<std::string> accounted_files,
-                                 const Repository& repository, std::vector<Gap>& unread_files);
+void report_unrecognized_tempo_deployments(std::span<const Installation> installations,
+                                           std::set<std::string> accounted_files,
+                                           const Repository& repository,
+                                           std::vector<Gap>& unread_files);
 
 }  // namespace tempo_admission::discovery

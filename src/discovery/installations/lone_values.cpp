@@ -28,7 +28,7 @@ bool may_be_values_for_tempo(const FileFacts& facts) {
          (facts.content == Content::other && std::ranges::any_of(facts.keys, is_chart_key));
 }
 
-bool is_shared_directory(std::string_view directory) {
+bool is_under_base_or_common_directory(std::string_view directory) {
   for (; !directory.empty(); directory = parent_of(directory))
     if (is_one_of(name_of(directory.substr(0, directory.size() - 1)),
                   {"base", "common", "default", "defaults", "shared"}))
@@ -38,7 +38,7 @@ bool is_shared_directory(std::string_view directory) {
 
 // Returns whether a second values file is in `directory`, above it or below it. `directories` has
 // the directory of every values file, so it contains `directory` at least once.
-bool has_other_values_nearby(std::string_view directory, const Directories& directories) {
+bool has_second_values_file_nearby(std::string_view directory, const Directories& directories) {
   const auto found = directories.lower_bound(directory);
   if (found == directories.end()) return true;
   // In sorted order, a directory is followed by its duplicates and then by its subdirectories.
@@ -58,13 +58,14 @@ void mark_standalone_values_files(std::vector<InstallationDraft>& drafts,
   Directories directories;
   for (const FileFacts& facts : repository.facts)
     if (may_be_values_for_tempo(facts)) directories.insert(directory_of(facts.file));
-  if (directories.size() > 1 && std::ranges::any_of(directories, is_shared_directory)) return;
+  if (directories.size() > 1 && std::ranges::any_of(directories, is_under_base_or_common_directory))
+    return;
   for (InstallationDraft& draft : drafts) {
     Installation& installation = draft.installation;
     if (installation.tool != Tool::values || !installation.release) continue;
     installation.release->is_only_values_file =
         draft.scope == nullptr && installation.gaps.empty() &&
-        !has_other_values_nearby(directory_of(installation.place.file), directories);
+        !has_second_values_file_nearby(directory_of(installation.place.file), directories);
   }
 }
 

@@ -25,7 +25,7 @@ constexpr std::string_view limits_key = "overrides.yaml";
 struct ConfigMapUser {
   Installation* installation = nullptr;
   std::set<std::string> paths = {};  // where the installation mounts the limits
-  Site site = site_of(*installation);
+  DeploymentSite site = deployment_site_of(*installation);
 };
 using ConfigMapUsers =
     std::map<std::string, std::vector<ConfigMapUser>>;  // by the ConfigMap's name
@@ -38,8 +38,8 @@ void collect_list_items(const Value& values, std::string_view list,
   for (const Member& member : values.members) collect_list_items(member.value, list, items);
 }
 
-void add_if_mounting_limits(Installation& installation, Documents& documents,
-                            ConfigMapUsers& mounters) {
+void record_possible_overrides_mounts(Installation& installation, Documents& documents,
+                                      ConfigMapUsers& mounters) {
   for (const Mount& mount : mounts_of(installation, documents)) {
     const bool has_limits = mount.source.empty() || mount.source == limits_key;
     if (!mount.object.starts_with("ConfigMap/") || !has_limits) continue;
@@ -77,7 +77,8 @@ std::vector<Mount> mounts_of(const Installation& installation, Documents& docume
   return mounts;
 }
 
-void add_mounted_limits(std::span<Installation> installations, Documents& documents) {
+void link_tenant_limits_to_installations(std::span<Installation> installations,
+                                         Documents& documents) {
   ConfigMapUsers producers;
   for (Installation& installation : installations)
     if (values_files_contain(installation, {"tenantsByName", "otherTenants"}, documents))
@@ -87,12 +88,13 @@ void add_mounted_limits(std::span<Installation> installations, Documents& docume
   if (producers.empty()) return;
   ConfigMapUsers mounters;
   for (Installation& installation : installations)
-    add_if_mounting_limits(installation, documents, mounters);
+    record_possible_overrides_mounts(installation, documents, mounters);
   for (const auto& [name, releases] : producers) {
     for (const ConfigMapUser& tempo : mounters[name]) {
-      const auto nearest_releases = find_nearest(tempo.site, releases);
+      const auto nearest_releases = find_closest_by_file_path(tempo.site, releases);
       if (nearest_releases.size() != 1 ||
-          std::ranges::count(find_nearest(nearest_releases[0]->site, mounters[name]), &tempo) == 0)
+          std::ranges::count(find_closest_by_file_path(nearest_releases[0]->site, mounters[name]),
+                             &tempo) == 0)
         continue;
       for (const std::string& path : tempo.paths)
         tempo.installation->mounted_limits.push_back(

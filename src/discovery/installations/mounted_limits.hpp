@@ -23,6 +23,7 @@ namespace tempo_admission::discovery {
 // release in the same namespace. If several releases render a ConfigMap of that name, the one whose
 // file is closest wins, and a tie links none. A release whose file is closer to another Tempo that
 // mounts the ConfigMap is not linked either, because it probably belongs to another cluster.
-void add_mounted_limits(std::span<Installation> installations, Documents& documents);
+void link_tenant_limits_to_installations(std::span<Installation> installations,
+                                         Documents& documents);
 
 }  // namespace tempo_admission::discovery

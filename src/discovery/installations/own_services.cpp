@@ -26,7 +26,7 @@ std::string selected_release_name(const Service& service) {
 
 // Converts a user-written Service, keeping only numeric target ports. A named `targetPort` refers
 // to a port that the chart declares, and those ports are checked anyway.
-helm::OwnService to_own_service(const Service& service) {
+helm::OwnService to_user_written_service(const Service& service) {
   helm::OwnService own_service{service.name, service.selector};
   for (const auto& [port, target] : service.targets)
     if (const auto number = tempo::parse_port_number(target))
@@ -36,8 +36,9 @@ helm::OwnService to_own_service(const Service& service) {
 
 }  // namespace
 
-void add_user_written_services(std::span<InstallationDraft> releases, const Scopes& scopes) {
-  std::map<const Scope*, Nearest<Installation>> by_scope;
+void add_user_written_services(std::span<InstallationDraft> releases,
+                               const DeploymentScopes& scopes) {
+  std::map<const DeploymentScope*, ClosestFileIndex<Installation>> by_scope;
   for (InstallationDraft& draft : releases) {
     Installation& installation = draft.installation;
     if (!draft.is_tempo || !installation.release || !installation.recipe) continue;
@@ -46,14 +47,15 @@ void add_user_written_services(std::span<InstallationDraft> releases, const Scop
     for (const std::string& name : {std::string(), installation.recipe->name})
       by_scope[draft.scope].add(name, place, installation);
   }
-  scopes.for_each(&Declarations::services, [&](const Service& service, const Scope& scope) {
-    const auto& place = service.origin.place;
-    Installation* installation = by_scope[&scope].find(selected_release_name(service), place);
-    if (installation == nullptr || service.selector.empty()) return;
-    // Without kustomize, a Service in an unrelated directory may belong to another cluster.
-    if (scope.root || are_in_nested_directories(place.file, installation->place.file))
-      installation->release->own_services.push_back(to_own_service(service));
-  });
+  scopes.for_each(
+      &Declarations::services, [&](const Service& service, const DeploymentScope& scope) {
+        const auto& place = service.origin.place;
+        Installation* installation = by_scope[&scope].find(selected_release_name(service), place);
+        if (installation == nullptr || service.selector.empty()) return;
+        // Without kustomize, a Service in an unrelated directory may belong to another cluster.
+        if (scope.root || are_in_nested_directories(place.file, installation->place.file))
+          installation->release->own_services.push_back(to_user_written_service(service));
+      });
 }
 
 }  // namespace tempo_admission::discovery

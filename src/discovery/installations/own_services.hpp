@@ -10,6 +10,7 @@ namespace tempo_admission::discovery {
 
 // Assigns each Service to the nearest release in its namespace. Does not check that the Service
 // selects the release's pods, because that depends on the values.
-void add_user_written_services(std::span<InstallationDraft> releases, const Scopes& scopes);
+void add_user_written_services(std::span<InstallationDraft> releases,
+                               const DeploymentScopes& scopes);
 
 }  // namespace tempo_admission::discovery

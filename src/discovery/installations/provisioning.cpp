@@ -23,7 +23,7 @@
 namespace tempo_admission::discovery {
 namespace {
 
-using ObjectKind = AccessObject::Kind;
+using ObjectKind = TenantAccessObject::Kind;
 using FlawKind = ProvisioningFlaw::Kind;
 
 bool may_select(const kube::LabelSelector& selector, const PodLabels& labels) {
@@ -40,8 +40,8 @@ bool may_select(const kube::LabelSelector& selector, const PodLabels& labels) {
       });
 }
 
-TempoNetwork network_of_workloads(const Installation& installation) {
-  TempoNetwork network;
+TempoPodsAndServices collect_workload_pods_and_services(const Installation& installation) {
+  TempoPodsAndServices network;
   for (const WorkloadContainer& reader : installation.readers) {
     PodLabels& labels = network.pods.emplace_back();
     for (const std::string& pair : reader.labels)
@@ -53,14 +53,14 @@ TempoNetwork network_of_workloads(const Installation& installation) {
 }
 
 // A Tempo installation with the gateways, NetworkPolicies and Ingresses that are assigned to it.
-struct TempoWithAccess {
+struct TempoWithAccessObjects {
   Installation* installation = nullptr;
-  TempoNetwork network;
-  std::vector<AccessObject> objects = {};
+  TempoPodsAndServices network;
+  std::vector<TenantAccessObject> objects = {};
   bool is_complete = true;
-  Site site = site_of(*installation);
+  DeploymentSite site = deployment_site_of(*installation);
 
-  [[nodiscard]] bool is_targeted_by(const AccessObject& object) const {
+  [[nodiscard]] bool is_targeted_by(const TenantAccessObject& object) const {
     if (!object.services.empty())
       return std::ranges::any_of(object.services,
                                  [&](const auto& name) { return network.services.contains(name); });
@@ -69,7 +69,7 @@ struct TempoWithAccess {
   }
 
   [[nodiscard]] bool has_object_of_kind(ObjectKind kind) const {
-    return std::ranges::any_of(objects, [&](const AccessObject& object) {
+    return std::ranges::any_of(objects, [&](const TenantAccessObject& object) {
       return object.kind == kind && is_targeted_by(object);
     });
   }
@@ -85,19 +85,19 @@ struct TempoWithAccess {
   }
 };
 
-struct LocatedObject {
-  AccessObject object;
-  Site site;
+struct LocatedAccessObject {
+  TenantAccessObject object;
+  DeploymentSite site;
   bool is_complete = true;  // false if it comes from Helm values that are partly unknown
 };
 
-bool is_network_policy(const AccessObject& object) {
+bool is_network_policy(const TenantAccessObject& object) {
   return object.kind == ObjectKind::network_policy || object.kind == ObjectKind::open_policy;
 }
 
-void report_unprotected_pods(const TempoWithAccess& tempo, Provisioning& provisioning) {
+void report_unprotected_pods(const TempoWithAccessObjects& tempo, Provisioning& provisioning) {
   const auto unprotected_pod = std::ranges::find_if(tempo.network.pods, [&](const PodLabels& pod) {
-    return std::ranges::none_of(tempo.objects, [&](const AccessObject& object) {
+    return std::ranges::none_of(tempo.objects, [&](const TenantAccessObject& object) {
       return is_network_policy(object) && may_select(object.pods, pod);
     });
   });
@@ -110,13 +110,13 @@ void report_unprotected_pods(const TempoWithAccess& tempo, Provisioning& provisi
                                   name == unprotected_pod->end() ? "" : name->second.value_or("")});
 }
 
-void report_token_bypasses(const TempoWithAccess& tempo) {
+void report_token_bypasses(const TempoWithAccessObjects& tempo) {
   Provisioning& provisioning = tempo.installation->provisioning;
   if (provisioning.declarations.empty()) return;
   if (tempo.is_fully_known() && !tempo.has_gateway())
     provisioning.flaws.push_back({FlawKind::no_gateway, provisioning.declarations.front()});
   if (tempo.is_complete) report_unprotected_pods(tempo, provisioning);
-  for (const AccessObject& object : tempo.objects) {
+  for (const TenantAccessObject& object : tempo.objects) {
     if (!tempo.is_targeted_by(object)) continue;
     if (object.kind == ObjectKind::open_policy)
       provisioning.flaws.push_back({FlawKind::open_policy, object.place, object.name});
@@ -142,11 +142,11 @@ bool may_read_overrides_from(const std::string& object, const Installation& inst
          std::ranges::any_of(installation.gaps, is_gap);
 }
 
-class ProvisioningSurvey {
+class ProvisioningAnalyzer {
  public:
-  explicit ProvisioningSurvey(Documents& documents) : documents_(documents) {}
+  explicit ProvisioningAnalyzer(Documents& documents) : documents_(documents) {}
 
-  void add(const AccessObject& object, const Scope& scope) {
+  void add(const TenantAccessObject& object, const DeploymentScope& scope) {
     const std::string file = scope.root.value_or(object.place).file;
     objects_.push_back({object, {file, file, object.place.namespace_name}});
   }
@@ -155,44 +155,45 @@ class ProvisioningSurvey {
     if (!installation.release) {
       if (!installation.readers.empty() && installation.tool != Tool::compose)
         tempos_.push_back({.installation = &installation,
-                           .network = network_of_workloads(installation),
+                           .network = collect_workload_pods_and_services(installation),
                            .is_complete = std::ranges::count(installation.gaps, GapKind::patch,
                                                              &Gap::kind) == 0});
       return;
     }
-    ReleaseAccess access = read_release_access(installation, documents_);
-    for (AccessObject& object : access.shared_objects)
-      objects_.push_back({std::move(object), site_of(installation), access.is_complete});
+    ReleaseAccessObjects access = read_release_access_objects(installation, documents_);
+    for (TenantAccessObject& object : access.shared_objects)
+      objects_.push_back({std::move(object), deployment_site_of(installation), access.is_complete});
     if (!access.tempo.pods.empty())
       tempos_.push_back({&installation, std::move(access.tempo), std::move(access.own_objects),
                          access.is_complete});
   }
 
-  [[nodiscard]] bool has_tenant_objects() const {
-    return std::ranges::any_of(objects_, [](const LocatedObject& located) {
+  [[nodiscard]] bool has_tenant_declarations_or_limits() const {
+    return std::ranges::any_of(objects_, [](const LocatedAccessObject& located) {
       return located.object.kind == ObjectKind::declaration ||
              located.object.kind == ObjectKind::limits;
     });
   }
 
   void finish() {
-    for (const LocatedObject& located : objects_)
-      for (TempoWithAccess* tempo : find_nearest(located.site, tempos_))
+    for (const LocatedAccessObject& located : objects_)
+      for (TempoWithAccessObjects* tempo : find_closest_by_file_path(located.site, tempos_))
         tempo->objects.push_back(located.object);
-    for (const LocatedObject& located : objects_)
-      if (located.object.kind == ObjectKind::declaration) assign_declaration(located);
+    for (const LocatedAccessObject& located : objects_)
+      if (located.object.kind == ObjectKind::declaration)
+        assign_declared_tenants_to_tempos(located);
     std::ranges::for_each(tempos_, report_token_bypasses);
-    for (const LocatedObject& located : objects_)
-      if (located.object.kind == ObjectKind::limits) check_limits_are_read(located);
+    for (const LocatedAccessObject& located : objects_)
+      if (located.object.kind == ObjectKind::limits) check_tempo_reads_limits_config_map(located);
   }
 
  private:
   // Assigns a declaration of tenants to the installations whose files are closest to it. If some of
   // those have a gateway, only they get the declaration.
-  void assign_declaration(const LocatedObject& declaration) {
-    const auto nearest = find_nearest(declaration.site, tempos_);
-    const bool has_gateway = std::ranges::any_of(nearest, &TempoWithAccess::has_gateway);
-    for (TempoWithAccess* tempo : nearest) {
+  void assign_declared_tenants_to_tempos(const LocatedAccessObject& declaration) {
+    const auto nearest = find_closest_by_file_path(declaration.site, tempos_);
+    const bool has_gateway = std::ranges::any_of(nearest, &TempoWithAccessObjects::has_gateway);
+    for (TempoWithAccessObjects* tempo : nearest) {
       if (has_gateway && !tempo->has_gateway()) continue;
       tempo->installation->provisioning.declarations.push_back(declaration.object.place);
       tempo->is_complete &= declaration.is_complete;
@@ -202,13 +203,13 @@ class ProvisioningSurvey {
   // Reports a ConfigMap of tenant limits that Tempo does not read, or that never updates because it
   // is mounted with `subPath`. If the ConfigMap's namespace has no Tempo, the problem is reported
   // for the closest Tempo in any namespace.
-  void check_limits_are_read(const LocatedObject& limits) {
-    const auto report = [&](FlawKind kind, const TempoWithAccess& tempo) {
+  void check_tempo_reads_limits_config_map(const LocatedAccessObject& limits) {
+    const auto report = [&](FlawKind kind, const TempoWithAccessObjects& tempo) {
       tempo.installation->provisioning.flaws.push_back(
           {kind, limits.object.place, limits.object.name});
     };
     const std::string object = "ConfigMap/" + limits.object.name;
-    for (const TempoWithAccess* tempo : find_nearest(limits.site, tempos_)) {
+    for (const TempoWithAccessObjects* tempo : find_closest_by_file_path(limits.site, tempos_)) {
       auto mounts = mounts_of(*tempo->installation, documents_);
       std::erase_if(mounts, [&](const Mount& mount) { return mount.object != object; });
       if (std::ranges::any_of(mounts, &Mount::is_sub_path)) report(FlawKind::frozen_limits, *tempo);
@@ -217,28 +218,29 @@ class ProvisioningSurvey {
         return;
     }
     const auto nearest_in_any_namespace =
-        find_nearest({limits.site.file, limits.site.last_values, {}}, tempos_);
+        find_closest_by_file_path({limits.site.file, limits.site.last_values, {}}, tempos_);
     if (!nearest_in_any_namespace.empty())
       report(FlawKind::unread_limits, *nearest_in_any_namespace.front());
   }
 
   Documents& documents_;
-  std::vector<LocatedObject> objects_;
-  std::vector<TempoWithAccess> tempos_;
+  std::vector<LocatedAccessObject> objects_;
+  std::vector<TempoWithAccessObjects> tempos_;
 };
 
 }  // namespace
 
-void add_provisioning(std::span<Installation> installations, const Scopes& scopes,
-                      Documents& documents) {
-  ProvisioningSurvey survey(documents);
+void analyze_tenant_provisioning(std::span<Installation> installations,
+                                 const DeploymentScopes& scopes, Documents& documents) {
+  ProvisioningAnalyzer survey(documents);
   scopes.for_each(&Declarations::access,
                   [&](auto& access_object, auto& scope) { survey.add(access_object, scope); });
   const auto may_declare_tenants = [&](const Installation& installation) {
     return values_files_contain(installation, {"tenantsByName", "access_policies", "otherTenants"},
                                 documents);
   };
-  if (!survey.has_tenant_objects() && std::ranges::none_of(installations, may_declare_tenants))
+  if (!survey.has_tenant_declarations_or_limits() &&
+      std::ranges::none_of(installations, may_declare_tenants))
     return;
   for (Installation& installation : installations) survey.add(installation);
   survey.finish();

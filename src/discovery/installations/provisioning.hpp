@@ -10,10 +10,10 @@
 
 namespace tempo_admission::discovery {
 
-// Fills in each installation's `provisioning`. Each gateway, NetworkPolicy or other `AccessObject`
-// is assigned to the installations in its namespace whose files are closest. A missing gateway or
-// NetworkPolicy is reported only if no unknown values could supply it.
-void add_provisioning(std::span<Installation> installations, const Scopes& scopes,
-                      Documents& documents);
+// Fills in each installation's `provisioning`. Each gateway, NetworkPolicy or other
+// `TenantAccessObject` is assigned to the installations in its namespace whose files are closest. A
+// missing gateway or NetworkPolicy is reported only if no unknown values could supply it.
+void analyze_tenant_provisioning(std::span<Installation> installations,
+                                 const DeploymentScopes& scopes, Documents& documents);
 
 }  // namespace tempo_admission::discovery

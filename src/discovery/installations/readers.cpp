@@ -55,7 +55,7 @@ std::optional<std::string> path_in_mount_source(const Mount& mount, std::string_
   return mount.source.empty() ? std::string(path) : mount.source + '/' + std::string(path);
 }
 
-Gap missing_file_gap(const Place& place, const std::string& path, const MountedFile& mounted) {
+Gap make_missing_file_gap(const Place& place, const std::string& path, const MountedFile& mounted) {
   if (path.empty()) return {place, "its command is not understood", GapKind::file};
   return {.place = place,
           .reason = "Tempo reads " + in_quotes(path) + ", which is not among the checked files",
@@ -77,14 +77,15 @@ std::int64_t resolve_target_port(const std::string& target, const Container& con
 // An index of the Services that select each container, and of the ports that they target.
 class ServicePorts {
  public:
-  explicit ServicePorts(const Scopes& scopes) {
-    scopes.for_each(&Declarations::services, [this](const Service& service, const Scope& scope) {
-      if (service.selector.empty()) return;
-      services_[&scope].add(service.name, service.origin.place, service);
-      names_by_label_[{&scope, *service.selector.begin()}].insert(service.name);
-    });
+  explicit ServicePorts(const DeploymentScopes& scopes) {
+    scopes.for_each(&Declarations::services,
+                    [this](const Service& service, const DeploymentScope& scope) {
+                      if (service.selector.empty()) return;
+                      services_[&scope].add(service.name, service.origin.place, service);
+                      names_by_label_[{&scope, *service.selector.begin()}].insert(service.name);
+                    });
     scopes.for_each(&Declarations::containers, [this](const Container& container,
-                                                      const Scope& scope) {
+                                                      const DeploymentScope& scope) {
       if (!scope.root)
         unbuilt_containers_.add(container.reader.process.name, container.origin.place, container);
     });
@@ -93,7 +94,7 @@ class ServicePorts {
   // Returns an endpoint for each Service that selects the container. Appends the targeted container
   // ports to `ports`.
   [[nodiscard]] std::vector<ServiceEndpoint> find_endpoints(const Container& container,
-                                                            const Scope& scope,
+                                                            const DeploymentScope& scope,
                                                             std::vector<ExposedPort>& ports) const {
     if (container.tool == Tool::compose) return {{ServiceEndpoint::Kind::compose, container.name}};
     std::vector<ServiceEndpoint> endpoints;
@@ -101,7 +102,7 @@ class ServicePorts {
       const Service* service = services_.at(&scope).find(name, container.origin.place);
       if (service == nullptr || !std::ranges::includes(container.reader.labels, service->selector))
         continue;
-      if (!scope.root && has_nearer_duplicate(container, service->origin.place)) continue;
+      if (!scope.root && has_workload_copy_closer_to(container, service->origin.place)) continue;
       endpoints.push_back(build_endpoint(*service, name, container, ports));
     }
     return endpoints;
@@ -109,7 +110,7 @@ class ServicePorts {
 
   // Returns the names of the Services whose first selector label matches a label of the container.
   [[nodiscard]] std::set<std::string> candidate_service_names(const Container& container,
-                                                              const Scope& scope) const {
+                                                              const DeploymentScope& scope) const {
     std::set<std::string> names;
     for (const std::string& label : container.reader.labels)
       if (const auto found = names_by_label_.find({&scope, label}); found != names_by_label_.end())
@@ -144,7 +145,8 @@ class ServicePorts {
   // Returns whether a second definition of the same workload is closer to `place` in the directory
   // tree. An object at `place` then probably belongs to that definition's cluster. Considers only
   // files outside kustomize builds.
-  [[nodiscard]] bool has_nearer_duplicate(const Container& container, const Place& place) const {
+  [[nodiscard]] bool has_workload_copy_closer_to(const Container& container,
+                                                 const Place& place) const {
     const Place& container_place = container.origin.place;
     const Container* duplicate = unbuilt_containers_.find(
         container.reader.process.name, {place.file, 1, container_place.namespace_name});
@@ -153,10 +155,10 @@ class ServicePorts {
   }
 
  private:
-  std::map<const Scope*, Nearest<const Service>> services_;
+  std::map<const DeploymentScope*, ClosestFileIndex<const Service>> services_;
   // Service names, by scope and by the first label of the selector.
-  std::map<std::pair<const Scope*, std::string>, std::set<std::string>> names_by_label_;
-  Nearest<const Container> unbuilt_containers_;
+  std::map<std::pair<const DeploymentScope*, std::string>, std::set<std::string>> names_by_label_;
+  ClosestFileIndex<const Container> unbuilt_containers_;
 };
 
 // A group of containers that share a tempo.yaml, and so form one installation.
@@ -165,9 +167,10 @@ struct ContainerGroup {
   std::vector<const Container*> containers = {};
 };
 
-class ContainerSurvey {
+class ContainerInstallationFinder {
  public:
-  ContainerSurvey(const Scopes& scopes, Repository& repository, std::set<std::string>& used_files)
+  ContainerInstallationFinder(const DeploymentScopes& scopes, Repository& repository,
+                              std::set<std::string>& used_files)
       : scopes_(scopes), repository_(repository), ports_(scopes), used_files_(used_files) {}
 
   std::vector<InstallationDraft> run() {
@@ -178,10 +181,10 @@ class ContainerSurvey {
       add_container(container, container.origin, scope);
     });
     scopes_.for_each(&Declarations::config_objects, [this](auto& config_object, auto& scope) {
-      if (!scope.root) add_cluster_variant(config_object);
+      if (!scope.root) add_draft_for_per_cluster_config_map(config_object);
     });
     scopes_.for_each(&Declarations::config_objects, [this](auto& config_object, auto& scope) {
-      add_unmounted_object(config_object, scope);
+      add_unmounted_config_map_or_secret(config_object, scope);
     });
     std::vector<InstallationDraft> drafts;
     for (ContainerGroup& group : groups_) drafts.push_back(std::move(group.draft));
@@ -192,7 +195,8 @@ class ContainerSurvey {
   // Looks up the file or entry behind a mount. `source` is a key of the mounted object, or a
   // repository path if the mount has no object.
   [[nodiscard]] MountedFile resolve_mount_source(const Mount& mount, const std::string& source,
-                                                 const Origin& origin, const Scope& scope) const {
+                                                 const Origin& origin,
+                                                 const DeploymentScope& scope) const {
     MountedFile mounted{.source = mount.object + '/' + source};
     if (mount.object.empty()) mounted.file = repository_.names.resolve(source, "");
     mounted.config_object = scopes_.find_config_object(mount.object, origin, scope);
@@ -207,7 +211,8 @@ class ContainerSurvey {
   // Finds the file at `path` in the container. The mount with the longest matching path wins. A
   // projected volume can have several mounts at the same path.
   [[nodiscard]] MountedFile find_mounted_file(const Container& container, std::string_view path,
-                                              const Origin& origin, const Scope& scope) const {
+                                              const Origin& origin,
+                                              const DeploymentScope& scope) const {
     const auto absolute = normalize_path(
         '/' + (path.starts_with('/') ? "" : container.reader.process.directory + '/') +
         std::string(path));
@@ -239,8 +244,8 @@ class ContainerSurvey {
     }
   }
 
-  void add_config_object_gaps(const MountedFile& mounted, const Place& place,
-                              Installation& installation) {
+  void record_config_object_unknowns(const MountedFile& mounted, const Place& place,
+                                     Installation& installation) {
     const Origin& origin = mounted.config_object->origin;
     append(installation.gaps, origin.gaps);
     const bool has_variables =
@@ -263,7 +268,8 @@ class ContainerSurvey {
     file.is_config_map = generated.starts_with("ConfigMap/");
     if (std::ranges::count(installation.files, file) > 0) return;
     const Place place = mounted.file.empty() ? mounted.entry->place : Place{mounted.file};
-    if (mounted.config_object != nullptr) add_config_object_gaps(mounted, place, installation);
+    if (mounted.config_object != nullptr)
+      record_config_object_unknowns(mounted, place, installation);
     used_files_.insert(mounted.file);
     const auto add_unread_file_gap = [&](const char* reason) {
       installation.gaps.push_back(
@@ -313,20 +319,20 @@ class ContainerSurvey {
     if (overrides)
       add_file(overrides, Content::overrides, installation);
     else if (is_first)
-      installation.gaps.push_back(missing_file_gap(container.origin.place, path, overrides));
+      installation.gaps.push_back(make_missing_file_gap(container.origin.place, path, overrides));
   }
 
   // Finds the container's tempo.yaml. Outside kustomize builds, several definitions of one workload
   // are assumed to be for different clusters. So a ConfigMap is ignored if its file is closer to
   // another definition.
   [[nodiscard]] MountedFile find_config(const Container& container, const Origin& origin,
-                                        const Scope& scope) const {
+                                        const DeploymentScope& scope) const {
     const auto path = container.reader.process.value_of("config.file");
     if (path.empty()) return {};
     MountedFile config = find_mounted_file(container, path, origin, scope);
     const bool belongs_to_duplicate =
         !scope.root && &origin == &container.origin && config.config_object != nullptr &&
-        ports_.has_nearer_duplicate(container, config.config_object->origin.place);
+        ports_.has_workload_copy_closer_to(container, config.config_object->origin.place);
     return belongs_to_duplicate ? MountedFile{.source = config.source} : config;
   }
 
@@ -334,7 +340,7 @@ class ContainerSurvey {
   // of a ConfigMap, gets a separate group. Workloads whose tempo.yaml is missing share a group if
   // they are in the same directory.
   ContainerGroup& find_or_create_group(const Container& container, const MountedFile& config,
-                                       const Origin& origin, const Scope& scope) {
+                                       const Origin& origin, const DeploymentScope& scope) {
     std::string location(config ? "" : directory_of(origin.place.file));
     if (&origin != &container.origin || container.tool == Tool::compose)
       location = origin.place.file;
@@ -355,7 +361,7 @@ class ContainerSurvey {
   }
 
   [[nodiscard]] helm::ObjectDataLookup make_object_data_lookup(const Origin& origin,
-                                                               const Scope& scope) const {
+                                                               const DeploymentScope& scope) const {
     return [this, &origin, &scope](const std::string& object) {
       return fingerprint_config_object(scopes_.find_config_object(object, origin, scope),
                                        repository_);
@@ -363,7 +369,8 @@ class ContainerSurvey {
   }
 
   // Adds the container to its group. ConfigMaps and Secrets are looked up relative to `origin`.
-  void add_container(const Container& container, const Origin& origin, const Scope& scope) {
+  void add_container(const Container& container, const Origin& origin,
+                     const DeploymentScope& scope) {
     const MountedFile config = find_config(container, origin, scope);
     const bool reads_config = config.file.empty()
                                   ? config.entry && config.entry->is_config
@@ -387,7 +394,7 @@ class ContainerSurvey {
     if (config)
       add_file(config, Content::config, installation);
     else if (group.containers.size() == 1)
-      installation.gaps.push_back(missing_file_gap(
+      installation.gaps.push_back(make_missing_file_gap(
           origin.place, std::string(container.reader.process.value_of("config.file")), config));
     add_mounted_objects_and_overrides(group, config, origin);
   }
@@ -395,7 +402,7 @@ class ContainerSurvey {
   // Handles a ConfigMap that has the name of a mounted one, but that no container has resolved to.
   // Without kustomize, it is probably another cluster's version, so the same workloads are added
   // again with this ConfigMap.
-  void add_cluster_variant(const ConfigObject& config_object) {
+  void add_draft_for_per_cluster_config_map(const ConfigObject& config_object) {
     const ContainerGroup* base =
         used_config_objects_.contains(&config_object)
             ? nullptr
@@ -405,7 +412,8 @@ class ContainerSurvey {
       add_container(*container, config_object.origin, scopes_.all().back());
   }
 
-  void add_unmounted_object(const ConfigObject& config_object, const Scope& scope) {
+  void add_unmounted_config_map_or_secret(const ConfigObject& config_object,
+                                          const DeploymentScope& scope) {
     if (used_config_objects_.contains(&config_object)) return;
     const Place& place = config_object.origin.place;
     ContainerGroup* group = by_release_[&scope].find(config_object.release, place);
@@ -413,7 +421,8 @@ class ContainerSurvey {
         (scope.root || are_in_nested_directories(group->draft.installation.place.file, place.file)))
       return add_config_object(config_object, group->draft.installation);
     // A ConfigMap with release labels but without Tempo's name label gets a tentative draft. That
-    // draft is dropped unless pair_unmounted_files() pairs its tempo.yaml with an overrides file.
+    // draft is dropped unless pair_unmounted_configs_with_overrides() pairs its tempo.yaml with an
+    // overrides file.
     if (!config_object.tempo_version && config_object.release.empty()) return;
     groups_.push_back({{.installation = {.place = place,
                                          .name = std::string(name_of(config_object.name)),
@@ -436,7 +445,7 @@ class ContainerSurvey {
     return mounted.file.empty() ? std::string_view(mounted.entry->text) : text_of(mounted.file);
   }
 
-  const Scopes& scopes_;
+  const DeploymentScopes& scopes_;
   Repository& repository_;
   ServicePorts ports_;
   std::set<std::string>& used_files_;
@@ -444,20 +453,20 @@ class ContainerSurvey {
   std::deque<ContainerGroup> groups_;
   // Indices into `groups_`. The key consists of the scope, the file or directory that separates
   // groups, tempo.yaml's ConfigMap entry, tempo.yaml's mount source, and the image tag.
-  std::map<std::tuple<const Scope*, std::string, const void*, std::string, std::string>,
+  std::map<std::tuple<const DeploymentScope*, std::string, const void*, std::string, std::string>,
            std::size_t>
       group_indices_;
-  Nearest<ContainerGroup> by_config_object_;  // by the objects that the containers mount
-  std::map<const Scope*, Nearest<ContainerGroup>> by_release_;
-  std::map<const Scope*, Nearest<const VolumeClaim>> claims_;
+  ClosestFileIndex<ContainerGroup> by_config_object_;  // by the objects that the containers mount
+  std::map<const DeploymentScope*, ClosestFileIndex<ContainerGroup>> by_release_;
+  std::map<const DeploymentScope*, ClosestFileIndex<const VolumeClaim>> claims_;
 };
 
 }  // namespace
 
-std::vector<InstallationDraft> find_container_installations(const Scopes& scopes,
+std::vector<InstallationDraft> find_container_installations(const DeploymentScopes& scopes,
                                                             Repository& repository,
                                                             std::set<std::string>& used_files) {
-  return ContainerSurvey(scopes, repository, used_files).run();
+  return ContainerInstallationFinder(scopes, repository, used_files).run();
 }
 
 }  // namespace tempo_admission::discovery

@@ -27,7 +27,7 @@
 namespace tempo_admission::discovery {
 namespace {
 
-using By = LayerReference::By;
+using By = ValuesLayerReference::By;
 
 bool is_patch(const ReleaseReference& reference) {
   return reference.chart.name.empty() && reference.source.empty() && reference.directory.empty();
@@ -41,10 +41,11 @@ bool has_values_for(const FileFacts& facts, const std::string& subchart) {
 // Returns whether the release may install the local chart in `directory` with extra values. That is
 // the case if its chart path, such as "apps/{{name}}", could expand to `directory`, and it has
 // values from outside the chart.
-bool may_add_values_to(std::string_view directory, const ReleaseReference& release) {
+bool may_install_chart_with_extra_values(std::string_view directory,
+                                         const ReleaseReference& release) {
   const auto variable_start = release.directory.find_first_of("${");
   if (variable_start == std::string::npos || !release.chart.repository.empty()) return false;
-  const auto is_outside = [](const LayerReference& layer) {
+  const auto is_outside = [](const ValuesLayerReference& layer) {
     return layer.by != By::chart_file || has_any_word(layer.name, {".."});
   };
   return directory.find(normalize_path(release.directory.substr(0, variable_start))) !=
@@ -55,14 +56,15 @@ bool may_add_values_to(std::string_view directory, const ReleaseReference& relea
 // A release and its chart, before its layers of values are resolved.
 struct DeclaredRelease {
   const ReleaseReference* reference = nullptr;
-  const Scope* scope = nullptr;
+  const DeploymentScope* scope = nullptr;
   const ReleaseReference* chart = nullptr;  // the local chart's declaration of Tempo, if any
   std::string chart_file = {};              // the Chart.yaml, if the chart is local
 };
 
 class ReleaseResolver {
  public:
-  ReleaseResolver(const Scopes& scopes, Repository& repository, std::set<std::string>& used_files)
+  ReleaseResolver(const DeploymentScopes& scopes, Repository& repository,
+                  std::set<std::string>& used_files)
       : scopes_(scopes),
         unbuilt_scope_(scopes.all().back()),
         repository_(repository),
@@ -72,29 +74,32 @@ class ReleaseResolver {
   std::vector<InstallationDraft> run() {
     if (std::ranges::any_of(repository_.facts, &FileFacts::has_post_build))
       unknown_flux_variables_ = std::make_shared<const Variables>(Variables{.has_braces = true});
-    record_referenced_entries();
+    record_referenced_values_names();
     scopes_.for_each(&Declarations::releases, [this](auto& reference, auto& scope) {
-      record_declaration(reference, scope);
+      record_declared_release(reference, scope);
     });
     for (const DeclaredRelease& declared : declared_releases_) add_release(declared);
     scopes_.for_each(&Declarations::releases, [this](auto& reference, auto& scope) {
-      if (is_patch(reference)) add_patch(reference, scope);
+      if (is_patch(reference)) add_draft_for_unapplied_patch(reference, scope);
     });
     scopes_.for_each(&Declarations::config_objects, [this](auto& config_object, auto& scope) {
-      add_unused_values(config_object, scope);
+      add_drafts_for_unreferenced_values(config_object, scope);
     });
-    for (const FileFacts& facts : repository_.facts) add_environment_values(facts);
+    for (const FileFacts& facts : repository_.facts) add_draft_for_environment_values_file(facts);
     add_charts_with_default_values();
-    for (InstallationDraft& draft : drafts_) add_gaps_for_possible_installers(draft.installation);
-    for (const FileFacts& facts : repository_.facts) add_sibling_values_file(facts);
+    for (InstallationDraft& draft : drafts_)
+      mark_partial_if_installed_with_extra_values(draft.installation);
+    for (const FileFacts& facts : repository_.facts)
+      add_draft_for_unreferenced_sibling_values(facts);
     return std::move(drafts_);
   }
 
  private:
-  void record_referenced_entries() {
+  void record_referenced_values_names() {
     for (const FileFacts& facts : repository_.facts)
       for (const ReleaseReference& release : facts.declared.releases)
-        for (const LayerReference& layer : release.layers) referenced_entries_.insert(layer.name);
+        for (const ValuesLayerReference& layer : release.layers)
+          referenced_entries_.insert(layer.name);
   }
 
   // Builds the release's draft, and indexes the release twice. The index by name lets patches find
@@ -105,7 +110,7 @@ class ReleaseResolver {
     drafts_.push_back(build_draft(declared, reference.origin));
     by_name_.add(reference.name, reference.origin.place, declared);
     if (declared.scope != &unbuilt_scope_) return;
-    for (const LayerReference& layer : reference.layers) {
+    for (const ValuesLayerReference& layer : reference.layers) {
       if (layer.by != By::entry) continue;
       const std::string object = layer.name.substr(0, layer.name.rfind('/'));
       by_config_object_.add(object, reference.origin.place, declared);
@@ -114,7 +119,7 @@ class ReleaseResolver {
 
   // Records the release once for each Tempo chart that it installs. An umbrella chart may contain
   // both of Tempo's charts.
-  void record_declaration(const ReleaseReference& reference, const Scope& scope) {
+  void record_declared_release(const ReleaseReference& reference, const DeploymentScope& scope) {
     if (is_patch(reference) && reference.tool == Tool::k3s)
       chart_configs_.add(reference.name, reference.origin.place, reference);
     if (reference.is_chart || is_patch(reference)) return;
@@ -128,7 +133,7 @@ class ReleaseResolver {
     }
   }
 
-  helm::ChartVersion resolve_chart(const ReleaseReference& reference, const Scope& scope,
+  helm::ChartVersion resolve_chart(const ReleaseReference& reference, const DeploymentScope& scope,
                                    std::vector<Gap>& gaps) const {
     Origin origin = reference.origin;
     if (!reference.source_namespace.empty())
@@ -144,17 +149,19 @@ class ReleaseResolver {
     return chart;
   }
 
-  [[nodiscard]] ChartRecipe build_recipe(const DeclaredRelease& declared) const {
+  [[nodiscard]] HelmTemplateRecipe build_helm_template_recipe(
+      const DeclaredRelease& declared) const {
     const ReleaseReference& reference = *declared.reference;
     const auto directory = directory_of(reference.origin.place.file);
     if (reference.is_chart)
       return {reference.origin.place, {}, repository_.find_first_file(directory, {"Chart.yaml"})};
     std::vector<Gap> ignored_gaps;  // choose_chart() reports the same problems
-    ChartRecipe recipe{reference.origin.place,
-                       resolve_chart(reference, *declared.scope, ignored_gaps), declared.chart_file,
-                       reference.release_name.empty() ? reference.name : reference.release_name,
-                       reference.target_namespace.empty() ? reference.origin.place.namespace_name
-                                                          : reference.target_namespace};
+    HelmTemplateRecipe recipe{
+        reference.origin.place, resolve_chart(reference, *declared.scope, ignored_gaps),
+        declared.chart_file,
+        reference.release_name.empty() ? reference.name : reference.release_name,
+        reference.target_namespace.empty() ? reference.origin.place.namespace_name
+                                           : reference.target_namespace};
     if (reference.chart.name.ends_with(".tgz"))
       recipe.chart_file =
           find_file({By::any_file, reference.chart.name}, reference.origin.place.file);
@@ -207,7 +214,7 @@ class ReleaseResolver {
                              .tool = reference.tool,
                              .name = reference.name,
                              .release = Release(),
-                             .recipe = build_recipe(declared),
+                             .recipe = build_helm_template_recipe(declared),
                              .build = reference.origin.build},
                             declared.scope};
     choose_chart(declared, draft);
@@ -237,7 +244,7 @@ class ReleaseResolver {
     }
   }
 
-  [[nodiscard]] std::string find_file(const LayerReference& layer,
+  [[nodiscard]] std::string find_file(const ValuesLayerReference& layer,
                                       std::string_view from_file) const {
     if (from_file.empty()) return {};
     const auto directory = directory_of(from_file);
@@ -261,7 +268,7 @@ class ReleaseResolver {
       gap.only_value = relative_to_subchart(gap.only_value, subchart);
       draft.installation.gaps.push_back(std::move(gap));
     }
-    for (const LayerReference& layer_reference : reference.layers) {
+    for (const ValuesLayerReference& layer_reference : reference.layers) {
       Layer layer = layer_reference.layer;
       bool is_found = true;
       if (layer_reference.by == By::content) {
@@ -328,7 +335,7 @@ class ReleaseResolver {
   // Builds a draft for a release patch that no kustomization applies. The draft is marked as only
   // partly known, because the patch may target any release with that name, and may be combined with
   // other patches.
-  void add_patch(const ReleaseReference& patch, const Scope& scope) {
+  void add_draft_for_unapplied_patch(const ReleaseReference& patch, const DeploymentScope& scope) {
     if (installed_.contains(&patch) || (patch.layers.empty() && patch.chart.version.empty()))
       return;
     const DeclaredRelease* base =
@@ -349,7 +356,7 @@ class ReleaseResolver {
   // Handles a ConfigMap that has the name of a release's values, but that no release has resolved
   // to. Without kustomize, it is probably another cluster's version, so the release is added again
   // with this ConfigMap.
-  void add_cluster_variant(const ConfigObject& config_object) {
+  void add_draft_for_per_cluster_config_map(const ConfigObject& config_object) {
     const auto is_used = [this](const Entry& entry) { return used_entries_.contains(&entry); };
     const DeclaredRelease* base =
         by_config_object_.find(config_object.name, config_object.origin.place);
@@ -359,8 +366,9 @@ class ReleaseResolver {
     }
   }
 
-  void add_unused_values(const ConfigObject& config_object, const Scope& scope) {
-    if (!scope.root) add_cluster_variant(config_object);
+  void add_drafts_for_unreferenced_values(const ConfigObject& config_object,
+                                          const DeploymentScope& scope) {
+    if (!scope.root) add_draft_for_per_cluster_config_map(config_object);
     for (const Entry& entry : config_object.entries) {
       // An overlay has replaced these values, or removed them from the release.
       const bool is_dropped =
@@ -384,7 +392,7 @@ class ReleaseResolver {
   // Adds a draft for an extra values file in a local chart's directory, such as values-prod.yaml,
   // if it has values for the chart's Tempo. The file is assumed to be deployed on top of the
   // chart's values.yaml.
-  void add_environment_values(const FileFacts& values) {
+  void add_draft_for_environment_values_file(const FileFacts& values) {
     auto directory = directory_of(values.file);
     while (!directory.empty() && repository_.find_first_file(directory, {"Chart.yaml"}).empty())
       directory = parent_of(directory);
@@ -406,8 +414,8 @@ class ReleaseResolver {
   // tests overrides Tempo's values, or if one of its extra values files leaves Tempo unchanged.
   void add_charts_with_default_values() {
     for (const auto& [directory, charts] : charts_) {
-      const auto has_unused_values_file =
-          std::ranges::any_of(repository_.names.with_prefix(directory + "values"), [&](auto file) {
+      const auto has_unused_values_file = std::ranges::any_of(
+          repository_.names.files_with_prefix(directory + "values"), [&](auto file) {
             return !is_listed(name_of(file), "values.yaml values.schema.json") &&
                    !used_files_.contains(std::string(file));
           });
@@ -420,17 +428,18 @@ class ReleaseResolver {
 
   // Marks a local chart as only partly known if some release may install it with extra values. An
   // example is an ApplicationSet or a loop whose chart path contains a variable.
-  void add_gaps_for_possible_installers(Installation& installation) const {
+  void mark_partial_if_installed_with_extra_values(Installation& installation) const {
     if (installation.tool != Tool::umbrella_chart && installation.tool != Tool::chart) return;
     for (const DeclaredRelease& declared : declared_releases_)
       if (installation.recipe &&
-          may_add_values_to(directory_of(installation.recipe->chart_file), *declared.reference))
+          may_install_chart_with_extra_values(directory_of(installation.recipe->chart_file),
+                                              *declared.reference))
         installation.gaps.push_back(
             {declared.reference->origin.place,
              "may install this chart with more values, which are not followed"});
   }
 
-  void add_sibling_values_file(const FileFacts& values) {
+  void add_draft_for_unreferenced_sibling_values(const FileFacts& values) {
     const auto found = by_directory_.find(directory_of(values.file));
     if (found == by_directory_.end() || used_files_.contains(values.file)) return;
     Release release = found->second;
@@ -465,17 +474,18 @@ class ReleaseResolver {
     return origin.variables ? origin.variables : unknown_flux_variables_;
   }
 
-  const Scopes& scopes_;
-  const Scope& unbuilt_scope_;
+  const DeploymentScopes& scopes_;
+  const DeploymentScope& unbuilt_scope_;
   Repository& repository_;
   LocalCharts charts_;
   std::set<std::string>& used_files_;
   // Used when the repository has Flux substitutions, but the deploying object is unknown.
   std::shared_ptr<const Variables> unknown_flux_variables_;
   std::deque<DeclaredRelease> declared_releases_;
-  Nearest<const DeclaredRelease> by_name_;
-  Nearest<const DeclaredRelease> by_config_object_;  // by the objects that hold their values
-  Nearest<const ReleaseReference> chart_configs_;    // k3s HelmChartConfigs
+  ClosestFileIndex<const DeclaredRelease> by_name_;
+  ClosestFileIndex<const DeclaredRelease>
+      by_config_object_;                                    // by the objects that hold their values
+  ClosestFileIndex<const ReleaseReference> chart_configs_;  // k3s HelmChartConfigs
   // The charts and HelmChartConfigs that some release uses.
   std::set<const ReleaseReference*> installed_;
   std::set<const ReleaseReference*> overridden_;  // charts that have an environment's values file
@@ -489,7 +499,7 @@ class ReleaseResolver {
 
 }  // namespace
 
-std::vector<InstallationDraft> find_release_installations(const Scopes& scopes,
+std::vector<InstallationDraft> find_release_installations(const DeploymentScopes& scopes,
                                                           Repository& repository,
                                                           std::set<std::string>& used_files) {
   return ReleaseResolver(scopes, repository, used_files).run();

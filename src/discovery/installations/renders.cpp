@@ -71,10 +71,11 @@ ValuesFilesByChart find_local_tempo_charts(std::span<const Gap> unread_files,
 
 // Adds a draft installation for each extra values file of a local chart, such as values-prod.yaml.
 // If there are none outside ci/, also adds a draft that uses only the chart's values.yaml.
-void add_environment_drafts(const std::string& chart, std::set<std::string> files,
-                            const Repository& repository, std::vector<InstallationDraft>& drafts) {
+void add_draft_per_values_file(const std::string& chart, std::set<std::string> files,
+                               const Repository& repository,
+                               std::vector<InstallationDraft>& drafts) {
   const std::string directory(directory_of(chart));
-  for (const std::string_view file : repository.names.with_prefix(directory + "values"))
+  for (const std::string_view file : repository.names.files_with_prefix(directory + "values"))
     if (file.ends_with(".yaml") || file.ends_with(".yml")) files.emplace(file);
   files.erase(directory + "values.yaml");
   if (std::ranges::all_of(files, [&](auto& file) { return file.starts_with(directory + "ci/"); }))
@@ -86,7 +87,7 @@ void add_environment_drafts(const std::string& chart, std::set<std::string> file
                        .tool = Tool::chart,
                        .release = std::move(release),
                        .needs_rendering = true,
-                       .recipe = ChartRecipe{{chart}, {}, chart}}});
+                       .recipe = HelmTemplateRecipe{{chart}, {}, chart}}});
   }
 }
 
@@ -112,13 +113,13 @@ void add_local_chart_drafts(ValuesFilesByChart& charts, const Repository& reposi
     draft.is_tempo = true;
   }
   for (const auto& [chart, files] : uninstalled_charts)
-    add_environment_drafts(chart, files, repository, drafts);
+    add_draft_per_values_file(chart, files, repository, drafts);
 }
 
 // Saves the release's values and `gaps` in the recipe for `helm template`. finalize_drafts() later
 // removes both from the installation if the chart is unknown.
-void complete_recipe(Installation& installation) {
-  ChartRecipe& recipe = *installation.recipe;
+void copy_release_values_into_recipe(Installation& installation) {
+  HelmTemplateRecipe& recipe = *installation.recipe;
   recipe.release = *installation.release;
   recipe.gaps = installation.gaps;
   auto& layers = recipe.release.layers;
@@ -146,45 +147,45 @@ bool is_partial(const Installation& installation, const ValuesFilesByChart& char
 
 // Returns whether kustomize or Compose must run to render the installation. A Helm release needs
 // kustomize only if a kustomization changes the release in a way that could not be emulated.
-bool needs_build(const Installation& installation) {
+bool needs_kustomize_or_compose_run(const Installation& installation) {
   const auto& gaps = installation.recipe ? installation.recipe->gaps : installation.gaps;
   return installation.build &&
          (!installation.recipe ||
           std::ranges::count(gaps, std::optional(Renderer::kustomize), &Gap::resolvable_by) > 0);
 }
 
-Gap manual_render_gap(Place place, const std::string& tool, const std::string& command) {
+Gap make_render_manually_advice(Place place, const std::string& tool, const std::string& command) {
   return {std::move(place),
           "--render does not run " + tool + "; run: " + command + " | tempo-admission check -",
           GapKind::file};
 }
 
-Gap helmfile_render_gap(const Place& place) {
-  return manual_render_gap(
+Gap make_run_helmfile_advice(const Place& place) {
+  return make_render_manually_advice(
       place, "helmfile",
       ShellCommand{"helmfile", "--file", path_argument(place.file), "template"}.text());
 }
 
 // Returns the advice to render a helmfile, Terraform or script release by hand, or nullopt for
 // other tools. --render never runs these three, because they execute commands from the repository.
-std::optional<Gap> find_manual_render_gap(const Installation& installation) {
-  if (installation.tool == Tool::helmfile) return helmfile_render_gap(installation.place);
+std::optional<Gap> find_render_manually_advice(const Installation& installation) {
+  if (installation.tool == Tool::helmfile) return make_run_helmfile_advice(installation.place);
   if (installation.tool != Tool::terraform && installation.tool != Tool::script)
     return std::nullopt;
   const auto command =
       installation.recipe->gaps.empty() ? format_helm_command(*installation.recipe) : "";
-  return manual_render_gap(
+  return make_render_manually_advice(
       installation.place, installation.tool == Tool::script ? "scripts" : "Terraform",
       command.empty()
           ? ShellCommand{"helm", "get", "manifest", path_argument(installation.name)}.text()
           : command);
 }
 
-void add_manual_render_gaps(Repository& repository, std::vector<Gap>& unread_files) {
+void advise_running_helmfile_and_jsonnet(Repository& repository, std::vector<Gap>& unread_files) {
   for (Gap& gap : unread_files)
     if (has_any_word(gap.place.file, {"helmfile.y", "helmfile.d/"}))
-      gap = helmfile_render_gap(gap.place);
-  for (const std::string_view name : repository.names.with_prefix("")) {
+      gap = make_run_helmfile_advice(gap.place);
+  for (const std::string_view name : repository.names.files_with_prefix("")) {
     if (!name.ends_with(".jsonnet") || has_any_word(name, {"vendor/"})) continue;
     const std::string file(name);
     const bool is_tanka_environment =
@@ -194,21 +195,21 @@ void add_manual_render_gaps(Repository& repository, std::vector<Gap>& unread_fil
                                      ? ShellCommand{"tk", "show", "--dangerous-allow-redirect",
                                                     path_argument(directory_of(file))}
                                      : ShellCommand{"jsonnet", path_argument(file)};
-    unread_files.push_back(manual_render_gap({file}, "jsonnet", command.text()));
+    unread_files.push_back(make_render_manually_advice({file}, "jsonnet", command.text()));
   }
 }
 
 // A key that is equal for installations that one command renders together, such as those of one
 // Compose project, kustomize build or umbrella chart release.
-using RenderKey = std::pair<const BuildRecipe*, std::string>;
+using RenderKey = std::pair<const KustomizeOrComposeRecipe*, std::string>;
 
-RenderKey build_render_key(const Installation& installation) {
+RenderKey render_group_key_for_build(const Installation& installation) {
   if (!installation.build || installation.build->renderer != Renderer::compose)
     return {installation.build.get(), {}};
   return {nullptr, joined(installation.build->inputs, "\n")};
 }
 
-RenderKey release_render_key(const Installation& installation) {
+RenderKey render_group_key_for_release(const Installation& installation) {
   const bool is_declared = installation.recipe && !installation.recipe->name.empty();
   return {installation.build.get(), is_declared ? installation.place.text() + '\n' +
                                                       installation.recipe->place.text() +
@@ -219,31 +220,33 @@ RenderKey release_render_key(const Installation& installation) {
 // Adds the Helm commands that render a release to `render`. Returns false if the user has to run
 // helmfile, Terraform or a script instead. A local chart that a script or Terraform installs can
 // still be rendered with Helm alone.
-Result<bool> add_release_runs(Installation& installation, const std::string& namespace_name,
-                              Repository& repository, Render& render) {
-  const auto advice = find_manual_render_gap(installation);
+Result<bool> try_plan_helm_commands_for_release(Installation& installation,
+                                                const std::string& namespace_name,
+                                                Repository& repository, Render& render) {
+  const auto advice = find_render_manually_advice(installation);
   if (advice) installation.gaps.push_back(*advice);
   if (advice && (installation.recipe->chart_file.empty() || installation.tool == Tool::helmfile))
     return false;
-  ChartRecipe recipe = *installation.recipe;
+  HelmTemplateRecipe recipe = *installation.recipe;
   // Applies the default namespace, except to a kustomization's `helmCharts`. kustomize runs Helm
   // before that namespace is known.
   if (recipe.namespace_name.empty() && !is_kustomization(recipe.place.file))
     recipe.namespace_name = namespace_name;
-  return add_helm_runs(recipe, repository, render).map([&] {
+  return plan_helm_template_commands(recipe, repository, render).map([&] {
     if (advice && !render.gaps.empty()) render.gaps.push_back(*advice);
     return true;
   });
 }
 
-using InflatedCharts = std::map<const BuildRecipe*, std::vector<Installation>>;
+using InflatedCharts = std::map<const KustomizeOrComposeRecipe*, std::vector<Installation>>;
 
 // Plans the commands that render the partly known installations. kustomize and Compose builds come
 // first, so that a Helm release that a build already includes is not rendered again.
-std::map<RenderKey, Render> plan_renders(std::span<Installation> installations,
-                                         const ValuesFilesByChart& charts, InflatedCharts& inflated,
-                                         const std::string& namespace_name,
-                                         Repository& repository) {
+std::map<RenderKey, Render> plan_render_commands(std::span<Installation> installations,
+                                                 const ValuesFilesByChart& charts,
+                                                 InflatedCharts& inflated,
+                                                 const std::string& namespace_name,
+                                                 Repository& repository) {
   std::map<RenderKey, Render> renders;
   const auto record_result = [&](Installation& installation, const RenderKey& key,
                                  const Result<bool>& added, Render& render) {
@@ -253,31 +256,33 @@ std::map<RenderKey, Render> plan_renders(std::span<Installation> installations,
     if (added.value_or(false)) renders.try_emplace(key, std::move(render));
   };
   for (Installation& installation : installations) {
-    if (!needs_build(installation) || installation.gaps.empty()) continue;
+    if (!needs_kustomize_or_compose_run(installation) || installation.gaps.empty()) continue;
     Render render{installation.build->renderer, installation.place};
-    const auto added =
-        add_build_runs(*installation.build, inflated[installation.build.get()], repository, render);
-    record_result(installation, build_render_key(installation), added.map([] { return true; }),
-                  render);
+    const auto added = plan_kustomize_or_compose_commands(
+        *installation.build, inflated[installation.build.get()], repository, render);
+    record_result(installation, render_group_key_for_build(installation),
+                  added.map([] { return true; }), render);
   }
   for (Installation& installation : installations) {
-    if (!installation.recipe || needs_build(installation) ||
-        renders.contains(build_render_key(installation)) ||
+    if (!installation.recipe || needs_kustomize_or_compose_run(installation) ||
+        renders.contains(render_group_key_for_build(installation)) ||
         !is_partial(installation, charts, repository.documents))
       continue;
     Render render{Renderer::helm, installation.place};
-    record_result(installation, release_render_key(installation),
-                  add_release_runs(installation, namespace_name, repository, render), render);
+    record_result(
+        installation, render_group_key_for_release(installation),
+        try_plan_helm_commands_for_release(installation, namespace_name, repository, render),
+        render);
   }
   return renders;
 }
 
-std::vector<Render> assign_installations(std::map<RenderKey, Render> renders,
-                                         std::span<const Installation> installations) {
+std::vector<Render> assign_installations_to_render_plans(
+    std::map<RenderKey, Render> renders, std::span<const Installation> installations) {
   for (std::size_t number = 0; number < installations.size(); ++number) {
-    auto found = renders.find(build_render_key(installations[number]));
+    auto found = renders.find(render_group_key_for_build(installations[number]));
     if (found == renders.end() && installations[number].recipe)
-      found = renders.find(release_render_key(installations[number]));
+      found = renders.find(render_group_key_for_release(installations[number]));
     if (found != renders.end()) found->second.installations.push_back(number);
   }
   std::vector<Render> sorted_renders;
@@ -288,23 +293,25 @@ std::vector<Render> assign_installations(std::map<RenderKey, Render> renders,
 
 }  // namespace
 
-void finish_survey_with_renders(std::vector<InstallationDraft> drafts, const Scopes& scopes,
-                                const std::string& namespace_name, Repository& repository,
-                                Survey& result) {
+void finish_survey_and_plan_rendering(std::vector<InstallationDraft> drafts,
+                                      const DeploymentScopes& scopes,
+                                      const std::string& namespace_name, Repository& repository,
+                                      Survey& result) {
   ValuesFilesByChart charts = find_local_tempo_charts(result.unread, repository);
   add_local_chart_drafts(charts, repository, drafts);
   InflatedCharts inflated;
   for (InstallationDraft& draft : drafts) {
     Installation& installation = draft.installation;
-    if (installation.recipe) complete_recipe(installation);
+    if (installation.recipe) copy_release_values_into_recipe(installation);
     if (installation.recipe && is_kustomization(installation.recipe->place.file))
       inflated[installation.build.get()].push_back(installation);
   }
   finish_survey(std::move(drafts), scopes, repository, result);
-  add_manual_render_gaps(repository, result.unread);
+  advise_running_helmfile_and_jsonnet(repository, result.unread);
   auto& installations = result.installations;
-  result.renders = assign_installations(
-      plan_renders(installations, charts, inflated, namespace_name, repository), installations);
+  result.renders = assign_installations_to_render_plans(
+      plan_render_commands(installations, charts, inflated, namespace_name, repository),
+      installations);
 }
 
 }  // namespace tempo_admission::discovery

@@ -31,7 +31,7 @@ void add_services(const std::set<std::string>& built, const Repository& reposito
 
 }  // namespace
 
-Scopes::Scopes(Repository& repository) {
+DeploymentScopes::DeploymentScopes(Repository& repository) {
   Builds builds = run_kustomize(repository);
   for (Build& build : builds.results) {
     const Declarations& declared = owned_declarations_.emplace_back(std::move(build.declared));
@@ -39,16 +39,16 @@ Scopes::Scopes(Repository& repository) {
         {.root = build.root, .declared = {&declared}, .files = std::move(build.files)});
   }
   built_ = std::move(builds.used_files);
-  incomplete_build_gaps_ = std::move(builds.incomplete_build_gaps);
-  add_unbuilt_scope(repository);
+  incomplete_build_gaps_ = std::move(builds.incomplete_kustomize_builds);
+  add_scope_outside_kustomize(repository);
   for_each(&Declarations::config_objects,
            [this](auto& config_object, auto& scope) { config_objects_.add(config_object, scope); });
   for_each(&Declarations::sources,
            [this](auto& source, auto& scope) { sources_.add(source, scope); });
 }
 
-void Scopes::add_unbuilt_scope(Repository& repository) {
-  Scope& scope = scopes_.emplace_back();
+void DeploymentScopes::add_scope_outside_kustomize(Repository& repository) {
+  DeploymentScope& scope = scopes_.emplace_back();
   Declarations& others = owned_declarations_.emplace_back();
   std::vector<std::string> compose_files;
   std::vector<std::string> terraform_files;

@@ -16,25 +16,25 @@
 namespace tempo_admission::discovery {
 
 // The objects of one kustomize build, or all objects that are not part of any build.
-struct Scope {
+struct DeploymentScope {
   std::optional<Place> root = {};  // the outermost kustomization
   std::vector<const Declarations*> declared = {};
   std::set<std::string> files = {};  // the files that define a build's objects
 };
 
-class Scopes {
+class DeploymentScopes {
  public:
   // Evaluates the kustomizations that lead to Tempo, and reads Compose files, scripts and Terraform
   // files.
-  explicit Scopes(Repository& repository);
+  explicit DeploymentScopes(Repository& repository);
 
   // The last scope holds everything that no kustomization builds.
-  [[nodiscard]] const std::deque<Scope>& all() const { return scopes_; }
+  [[nodiscard]] const std::deque<DeploymentScope>& all() const { return scopes_; }
 
   // Calls `visit(item, scope)` for each item of `list` in the declarations of every scope.
   template <class Item, class Visit>
   void for_each(std::vector<Item> Declarations::* list, Visit visit) const {
-    for (const Scope& scope : scopes_)
+    for (const DeploymentScope& scope : scopes_)
       for (const Declarations* declared : scope.declared)
         for (const Item& item : declared->*list) visit(item, scope);
   }
@@ -43,7 +43,7 @@ class Scopes {
   [[nodiscard]] const std::set<std::string>& built_files() const { return built_; }
   // Returns a report for each kustomize build that stopped early, at a cycle or a size limit.
   // Objects are missing from the scope of such a build.
-  [[nodiscard]] const std::vector<Gap>& incomplete_build_gaps() const {
+  [[nodiscard]] const std::vector<Gap>& incomplete_kustomize_builds() const {
     return incomplete_build_gaps_;
   }
 
@@ -51,11 +51,11 @@ class Scopes {
   // first, and then the other scopes. Rejects a match from a build that also contains the referring
   // file, because that build is another overlay of the same base.
   [[nodiscard]] const ConfigObject* find_config_object(const std::string& name, const Origin& from,
-                                                       const Scope& scope) const {
+                                                       const DeploymentScope& scope) const {
     return config_objects_.find(name, from, scope);
   }
   [[nodiscard]] const ChartSource* find_chart_source(const std::string& name, const Origin& from,
-                                                     const Scope& scope) const {
+                                                     const DeploymentScope& scope) const {
     return sources_.find(name, from, scope);
   }
 
@@ -63,7 +63,7 @@ class Scopes {
   template <class Item>
   class Index {
    public:
-    void add(const Item& item, const Scope& scope) {
+    void add(const Item& item, const DeploymentScope& scope) {
       const Origin& origin = item.origin;
       const auto start = item.name.find('/') + 1;
       const auto current = std::string(item.name).insert(start, origin.prefix) + origin.suffix;
@@ -77,7 +77,7 @@ class Scopes {
     // Also tries the name with the referrer's prefix and suffix, because kustomize updates the
     // references to objects that it renames.
     [[nodiscard]] const Item* find(const std::string& name, const Origin& from,
-                                   const Scope& scope) const {
+                                   const DeploymentScope& scope) const {
       const auto renamed = std::string(name).insert(name.find('/') + 1, from.prefix) + from.suffix;
       if (const auto scope_index = by_scope_.find(&scope); scope_index != by_scope_.end())
         for (const std::string& candidate : {renamed, name})
@@ -87,17 +87,17 @@ class Scopes {
     }
 
    private:
-    std::map<const Scope*, Nearest<const Item>> by_scope_;
-    Nearest<const Item> across_scopes_;
-    std::map<const Item*, const Scope*> scope_of_;
+    std::map<const DeploymentScope*, ClosestFileIndex<const Item>> by_scope_;
+    ClosestFileIndex<const Item> across_scopes_;
+    std::map<const Item*, const DeploymentScope*> scope_of_;
   };
 
-  void add_unbuilt_scope(Repository& repository);
+  void add_scope_outside_kustomize(Repository& repository);
 
   std::set<std::string> built_;
   std::vector<Gap> incomplete_build_gaps_;
   std::deque<Declarations> owned_declarations_;
-  std::deque<Scope> scopes_;
+  std::deque<DeploymentScope> scopes_;
   Index<ConfigObject> config_objects_;
   Index<ChartSource> sources_;
 };

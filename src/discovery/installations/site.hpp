@@ -11,13 +11,13 @@
 
 namespace tempo_admission::discovery {
 
-struct Site {
+struct DeploymentSite {
   std::string file;
   std::string last_values;     // the last values file; tells apart releases in the same `file`
   std::string namespace_name;  // empty matches any namespace
 };
 
-[[nodiscard]] inline Site site_of(const Installation& installation) {
+[[nodiscard]] inline DeploymentSite deployment_site_of(const Installation& installation) {
   const bool has_layers = installation.release && !installation.release->layers.empty();
   return {.file = installation.place.file,
           .last_values = has_layers ? installation.release->layers.back().address.file
@@ -28,7 +28,7 @@ struct Site {
 
 // Returns the items in the site's namespace whose files are closest to `site` in the directory
 // tree, including all ties. Each item must have a `site` member.
-[[nodiscard]] auto find_nearest(const Site& site, auto& items) {
+[[nodiscard]] auto find_closest_by_file_path(const DeploymentSite& site, auto& items) {
   std::vector<decltype(&items.front())> nearest;
   std::pair<std::size_t, std::size_t> best_score;
   for (auto& item : items) {

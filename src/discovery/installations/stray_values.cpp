@@ -54,12 +54,13 @@ bool is_read_by_chart(const std::string& key, const std::string& directory,
       std::ranges::none_of(dependencies,
                            [&](auto& dependency) { return text_at(dependency, "name") == key; });
   return is_undeclared_subchart || std::ranges::any_of(dependencies, is_configured_by_key) ||
-         std::ranges::any_of(repository.names.with_prefix(directory + "templates/"), mentions_key);
+         std::ranges::any_of(repository.names.files_with_prefix(directory + "templates/"),
+                             mentions_key);
 }
 
 }  // namespace
 
-void record_stray_values(Installation& installation, Repository& repository) {
+void record_values_outside_tempo_subchart(Installation& installation, Repository& repository) {
   if (!installation.release || !installation.recipe || installation.release->subchart.empty())
     return;
   const std::string& subchart = installation.release->subchart;

@@ -9,6 +9,6 @@ namespace tempo_admission::discovery {
 // Records in `Release::stray_keys` the top-level keys that look like Tempo's settings but are
 // outside the key of Tempo's subchart. Skips keys that another dependency or a template of the
 // parent chart reads.
-void record_stray_values(Installation& installation, Repository& repository);
+void record_values_outside_tempo_subchart(Installation& installation, Repository& repository);
 
 }  // namespace tempo_admission::discovery

@@ -44,11 +44,11 @@ bool is_dns_name(const std::string& name) {
   return RE2::FullMatch(name, label);
 }
 
-std::string release_name_of(const ChartRecipe& recipe) {
+std::string release_name_of(const HelmTemplateRecipe& recipe) {
   return is_dns_name(recipe.name) ? recipe.name : "release-name";
 }
 
-bool is_whole_file(const Layer& layer) {
+bool is_whole_values_file(const Layer& layer) {
   return !layer.address.document && layer.address.steps.empty() && !layer.text &&
          layer.parameter.empty();
 }
@@ -87,7 +87,7 @@ Result<std::string> add_download_arguments(helm::ChartVersion chart,
 bool is_vendored(const std::string& name, const std::string& directory, const FileNames& names) {
   const auto start = directory + "charts/" + name;
   const RE2 rest(R"(/Chart\.yaml|-v?\d[^/]*\.tgz)");
-  return std::ranges::any_of(names.with_prefix(start), [&](std::string_view file) {
+  return std::ranges::any_of(names.files_with_prefix(start), [&](std::string_view file) {
     return RE2::FullMatch(std::string(file.substr(start.size())), rest);
   });
 }
@@ -126,7 +126,7 @@ Result<void> stage_chart(const std::string& directory, const std::string& staged
   render.copies[staged] = directory;
   for (const char* part :
        {"charts/", "templates/", "files/", "config/", "Chart.yaml", "values.yaml"})
-    for (const std::string_view file : repository.names.with_prefix(directory + part))
+    for (const std::string_view file : repository.names.files_with_prefix(directory + part))
       render.covered.insert(render.sources.emplace_back(file));
   std::set<std::string> seen;  // one chart may have several aliases
   const auto dependencies_file =
@@ -150,8 +150,8 @@ Result<void> stage_chart(const std::string& directory, const std::string& staged
 }
 
 // Makes the chart available to `run`, and returns the chart argument to pass to Helm.
-Result<std::string> add_chart_argument(const ChartRecipe& recipe, Repository& repository,
-                                       Render& render, ToolRun& run) {
+Result<std::string> add_chart_argument(const HelmTemplateRecipe& recipe, Repository& repository,
+                                       Render& render, RenderCommand& run) {
   if (recipe.chart_file.empty()) return add_download_arguments(recipe.chart, run.arguments);
   run.arguments.emplace_back("--");
   run.directory = directory_of(recipe.chart_file);
@@ -186,7 +186,7 @@ void append_to_list(Value& kustomization, const std::string& key, std::string it
 }
 
 // Builds the kustomization that Flux or Argo CD applies on top of the directory that it deploys.
-Value build_outer_kustomization(const BuildRecipe& build, Documents& documents) {
+Value build_outer_kustomization(const KustomizeOrComposeRecipe& build, Documents& documents) {
   Value outer{.kind = NodeKind::mapping, .members = {}};
   const Value* options = build.options ? documents.find(*build.options) : nullptr;
   if (options == nullptr) return outer;
@@ -210,7 +210,8 @@ Result<void> inflate_helm_charts(std::span<const Installation> charts, Repositor
   for (const Installation& chart : charts) {
     const Place& place = chart.recipe->place;
     const auto name = "helm-" + std::to_string(render.runs.size()) + ".yaml";
-    if (auto added = add_helm_runs(*chart.recipe, repository, render); !added) return added;
+    if (auto added = plan_helm_template_commands(*chart.recipe, repository, render); !added)
+      return added;
     render.texts[render.runs.back().output_file =
                      staged_path(directory_of(place.file)) + '/' + name] = {};
     Value& tree = kustomizations.try_emplace(place.file, *repository.documents.find({place.file}))
@@ -224,9 +225,9 @@ Result<void> inflate_helm_charts(std::span<const Installation> charts, Repositor
   return {};
 }
 
-void add_compose_run(const BuildRecipe& build, Render& render) {
-  ToolRun run{.renderer = Renderer::compose,
-              .directory = std::string(directory_of(build.inputs[0]))};
+void plan_compose_config_command(const KustomizeOrComposeRecipe& build, Render& render) {
+  RenderCommand run{.renderer = Renderer::compose,
+                    .directory = std::string(directory_of(build.inputs[0]))};
   for (const std::string& file : build.inputs)
     run.arguments.push_back("--file=./" + std::string(name_of(file)));
   append(run.arguments, {"--profile=*", "config", "--no-path-resolution"});
@@ -236,7 +237,7 @@ void add_compose_run(const BuildRecipe& build, Render& render) {
 
 // Returns the chart's arguments for a command that is shown to the user. Returns an empty list if
 // they would contain a URL or a variable.
-std::vector<std::string> chart_arguments(const ChartRecipe& recipe) {
+std::vector<std::string> chart_arguments(const HelmTemplateRecipe& recipe) {
   const std::string& file = recipe.chart_file;
   if (!file.empty()) return {path_argument(file.ends_with(".tgz") ? file : directory_of(file))};
   const helm::ChartVersion& chart = recipe.chart;
@@ -248,7 +249,7 @@ std::vector<std::string> chart_arguments(const ChartRecipe& recipe) {
 
 }  // namespace
 
-std::string format_helm_command(const ChartRecipe& recipe) {
+std::string format_helm_command(const HelmTemplateRecipe& recipe) {
   const std::vector<std::string> chart = chart_arguments(recipe);
   if (chart.empty()) return {};
   ShellCommand command{"helm", "template", release_name_of(recipe)};
@@ -257,13 +258,14 @@ std::string format_helm_command(const ChartRecipe& recipe) {
   for (const Layer& layer : recipe.release.layers) {
     // Helm reads the value of --values as a line of CSV.
     const bool has_plain_name = !has_any_word(layer.address.file, {",", "\""});
-    if (!is_whole_file(layer) || layer.variables || !has_plain_name) return {};
+    if (!is_whole_values_file(layer) || layer.variables || !has_plain_name) return {};
     command.add({"--values", path_argument(layer.address.file)});
   }
   return command.text();
 }
 
-Result<void> add_helm_runs(const ChartRecipe& recipe, Repository& repository, Render& render) {
+Result<void> plan_helm_template_commands(const HelmTemplateRecipe& recipe, Repository& repository,
+                                         Render& render) {
   MergedValues merged = merge_values(recipe.release, repository.documents);
   if (!merged.failures.empty()) return failure("its values cannot be read");
   append(merged.gaps, recipe.gaps);
@@ -272,8 +274,8 @@ Result<void> add_helm_runs(const ChartRecipe& recipe, Repository& repository, Re
   });
   render.has_secrets |= merged.values.is_secret;
   render.command = format_helm_command(recipe);
-  ToolRun run{.arguments = {"template", "--values=-"},
-              .input = yaml::write_as_go(merged.values.merged).text};
+  RenderCommand run{.arguments = {"template", "--values=-"},
+                    .input = yaml::write_as_go(merged.values.merged).text};
   append(run.arguments, build_set_flags(recipe.release, repository.documents));
   if (is_dns_name(recipe.namespace_name))
     run.arguments.push_back("--namespace=" + recipe.namespace_name);
@@ -283,14 +285,15 @@ Result<void> add_helm_runs(const ChartRecipe& recipe, Repository& repository, Re
   render.runs.push_back(std::move(run));
   append(render.sources, files_of(recipe.release));
   for (const Layer& layer : recipe.release.layers)
-    if (is_whole_file(layer)) render.covered.insert(layer.address.file);
+    if (is_whole_values_file(layer)) render.covered.insert(layer.address.file);
   return {};
 }
 
-Result<void> add_build_runs(const BuildRecipe& build, std::span<const Installation> charts,
-                            Repository& repository, Render& render) {
+Result<void> plan_kustomize_or_compose_commands(const KustomizeOrComposeRecipe& build,
+                                                std::span<const Installation> charts,
+                                                Repository& repository, Render& render) {
   if (build.renderer == Renderer::compose) {
-    add_compose_run(build, render);
+    plan_compose_config_command(build, render);
     return {};
   }
   render.gaps = build.gaps;
@@ -326,7 +329,7 @@ bool substitute_flux_variables(const Variables& variables, std::string& output) 
     const auto object = text.substr(start, end - start);
     const bool is_exempt =
         has_any_word(object, {"kustomize.toolkit.fluxcd.io/substitute: disabled"});
-    const Expanded expanded = is_exempt ? Expanded{object} : expand(object, variables);
+    const ExpandedText expanded = is_exempt ? ExpandedText{object} : expand(object, variables);
     is_known = is_known && expanded.unknown.empty();
     output += expanded.text;
   }

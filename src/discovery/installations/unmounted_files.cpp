@@ -76,7 +76,7 @@ class OverridesIndex {
 
  private:
   // The kustomize build, the namespace, the release's labels and the file's name.
-  using Key = std::tuple<const Scope*, std::string, std::string, std::string>;
+  using Key = std::tuple<const DeploymentScope*, std::string, std::string, std::string>;
 
   static Key key_of(const InstallationDraft& owner, std::string_view name) {
     const bool is_built = owner.scope != nullptr && owner.scope->root;
@@ -117,7 +117,8 @@ InstallationDraft* pair_with_overrides(const UnmountedFile& config, const Overri
 
 }  // namespace
 
-void pair_unmounted_files(std::vector<InstallationDraft>& drafts, Documents& documents) {
+void pair_unmounted_configs_with_overrides(std::vector<InstallationDraft>& drafts,
+                                           Documents& documents) {
   std::vector<UnmountedFile> configs;
   OverridesIndex index;
   for (InstallationDraft& draft : drafts)

@@ -33,7 +33,8 @@ namespace {
 // Returns the entries adjacent to `key` in sort order. Searching only these keeps the work
 // independent of the repository's size.
 template <class Item>
-auto entries_near(const std::multimap<std::string, Item>& entries, const std::string& key) {
+auto entries_adjacent_to_key(const std::multimap<std::string, Item>& entries,
+                             const std::string& key) {
   constexpr int neighbours = 32;  // on each side
   const auto position = entries.lower_bound(key);
   return std::ranges::subrange(std::ranges::prev(position, neighbours, entries.begin()),
@@ -47,15 +48,15 @@ bool refers_to_service(const AddressReference& reference, const ServiceEndpoint&
           (endpoint.namespace_name.empty() && !reference.may_be_outside));
 }
 
-bool is_in_project(const AddressReference& reference, const ServiceEndpoint& endpoint,
-                   const std::set<std::string>& projects) {
+bool refers_to_compose_service(const AddressReference& reference, const ServiceEndpoint& endpoint,
+                               const std::set<std::string>& projects) {
   return endpoint.name == reference.name && endpoint.kind == ServiceEndpoint::Kind::compose &&
          projects.contains(std::string(directory_of(endpoint.place.file)));
 }
 
-class Linker {
+class AddressResolver {
  public:
-  explicit Linker(const ExternalReferences& external_references)
+  explicit AddressResolver(const ExternalReferences& external_references)
       : external_references_(external_references), write_targets_(external_references) {}
 
   // `exposed` must outlive this linker.
@@ -70,11 +71,11 @@ class Linker {
         for (ServiceEndpoint& endpoint : link.endpoints) endpoint.place = exposed.place;
       }
       if (address.use == AddressUse::ring)
-        rings_.emplace(
-            exposed.place.file,
-            Ring{.reference = address,
-                 .name = format_location(exposed.is_output ? exposed.place : address.place),
-                 .tempo = exposed.place});
+        rings_.emplace(exposed.place.file,
+                       MemberlistRing{.reference = address,
+                                      .name = format_location(exposed.is_output ? exposed.place
+                                                                                : address.place),
+                                      .tempo = exposed.place});
       else if (!link.endpoints.empty())
         links_.push_back(std::move(link));
     }
@@ -91,15 +92,17 @@ class Linker {
     const auto projects =
         reference.is_in_cluster ? std::set<std::string>() : find_compose_projects(file);
     if (reference.use == AddressUse::ring && projects.empty())
-      rings_.emplace(file, Ring{.reference = reference, .name = format_location(reference.place)});
+      rings_.emplace(
+          file, MemberlistRing{.reference = reference, .name = format_location(reference.place)});
     has_ring_flag_ |= reference.use == AddressUse::ring_flag;
     if (reference.use >= AddressUse::ring) return;
     std::map<std::tuple<bool, std::size_t, bool, bool>, std::vector<ServiceEndpoint>> by_closeness;
-    for (const auto& [key, endpoint] : entries_near(endpoints_, reference.name + ' ' + file)) {
+    for (const auto& [key, endpoint] :
+         entries_adjacent_to_key(endpoints_, reference.name + ' ' + file)) {
       const std::string& endpoint_file = endpoint->place.file;
       if (projects.empty() ? refers_to_service(reference, *endpoint) &&
                                  !are_in_separate_clusters(file, endpoint_file)
-                           : is_in_project(reference, *endpoint, projects))
+                           : refers_to_compose_service(reference, *endpoint, projects))
         by_closeness[{endpoint->suggested_service.empty(), path_closeness(endpoint_file, file),
                       endpoint_file == file, endpoint->is_known}]
             .push_back(*endpoint);
@@ -113,9 +116,9 @@ class Linker {
   std::vector<Link> links() && {
     for (const auto& [file, ring] : rings_) {
       if (has_ring_flag_ || !ring.tempo) continue;
-      for (const auto& [other_file, other] : entries_near(rings_, file)) {
+      for (const auto& [other_file, other] : entries_adjacent_to_key(rings_, file)) {
         if (are_in_separate_clusters(file, other_file) ||
-            (other.tempo && !are_distinct_rings(ring, other)))
+            (other.tempo && !are_distinct_memberlist_rings(ring, other)))
           continue;
         links_.push_back(
             {ring.reference, {{.name = other.name, .place = *ring.tempo, .is_known = true}}});
@@ -126,7 +129,7 @@ class Linker {
   }
 
  private:
-  struct Ring {
+  struct MemberlistRing {
     AddressReference reference;
     std::string name;                 // the ring's location, for messages
     std::optional<Place> tempo = {};  // nullopt for a ring of Loki or Mimir
@@ -140,7 +143,8 @@ class Linker {
     return !external_references_.is_one_cluster && are_in_different_clusters(file, other);
   }
 
-  [[nodiscard]] bool are_distinct_rings(const Ring& a, const Ring& b) const {
+  [[nodiscard]] bool are_distinct_memberlist_rings(const MemberlistRing& a,
+                                                   const MemberlistRing& b) const {
     const auto& [namespace_a, namespace_b] =
         std::tie(a.tempo->namespace_name, b.tempo->namespace_name);
     if (a.reference.name != b.reference.name) return true;
@@ -160,9 +164,9 @@ class Linker {
   }
 
   const ExternalReferences& external_references_;
-  WriteTargets write_targets_;
+  RemoteWriteTargets write_targets_;
   std::multimap<std::string, const ServiceEndpoint*> endpoints_;  // by "NAME FILE"
-  std::multimap<std::string, Ring> rings_;                        // by file
+  std::multimap<std::string, MemberlistRing> rings_;              // by file
   bool has_ring_flag_ = false;
   std::vector<Link> links_;
 };
@@ -196,12 +200,12 @@ void add_exposed_services(std::vector<InstallationDraft>& drafts, const Reposito
 
 }  // namespace
 
-void finish_survey(std::vector<InstallationDraft> drafts, const Scopes& scopes,
+void finish_survey(std::vector<InstallationDraft> drafts, const DeploymentScopes& scopes,
                    Repository& repository, Survey& result) {
   finalize_drafts(drafts, repository, result.unread);
   std::set<std::string> replaced;  // files with an entry that an overlay replaces
   scopes.for_each(&Declarations::config_objects,
-                  [&](const ConfigObject& config_object, const Scope&) {
+                  [&](const ConfigObject& config_object, const DeploymentScope&) {
                     for (const Entry& entry : config_object.entries)
                       if (entry.is_replaced)
                         replaced.insert({entry.place.file, repository.source_file_of(entry)});
@@ -221,7 +225,7 @@ void finish_survey(std::vector<InstallationDraft> drafts, const Scopes& scopes,
 
 std::vector<Link> resolve_links(std::span<const ExposedServices> exposed_services,
                                 const ExternalReferences& external_references) {
-  Linker linker(external_references);
+  AddressResolver linker(external_references);
   for (const ExposedServices& exposed : exposed_services) linker.add(exposed);
   for (const AddressReference& reference : external_references.mentions) linker.add(reference);
   return std::move(linker).links();

@@ -71,7 +71,8 @@ const Value& find_document_at(const Place& place, Documents& documents) {
 
 // Returns an endpoint with the release's name and namespace. Flux prefixes the name with the target
 // namespace.
-ServiceEndpoint release_endpoint(const InstallationDraft& draft, Documents& documents) {
+ServiceEndpoint make_endpoint_named_after_release(const InstallationDraft& draft,
+                                                  Documents& documents) {
   const Installation& installation = draft.installation;
   ServiceEndpoint endpoint{.kind = ServiceEndpoint::Kind::of_chart,
                            .name = installation.tool == Tool::values ? "tempo" : installation.name};
@@ -91,8 +92,9 @@ ServiceEndpoint release_endpoint(const InstallationDraft& draft, Documents& docu
 
 // Returns the Services that the chart creates. A container's first port is its HTTP port. The
 // gateway is left out, because it has separate ports and may set the tenant header.
-std::vector<ServiceEndpoint> chart_endpoints(ServiceEndpoint endpoint, const Value& values,
-                                             const helm::TenantFile& config) {
+std::vector<ServiceEndpoint> build_chart_service_endpoints(ServiceEndpoint endpoint,
+                                                           const Value& values,
+                                                           const helm::TenantFile& config) {
   if (config.tempo.containers.empty() || config.tempo.containers[0].ports.empty()) return {};
   const auto& ports = config.tempo.containers[0].ports;
   ServiceEndpoint frontend = endpoint;
@@ -112,8 +114,8 @@ std::vector<ServiceEndpoint> chart_endpoints(ServiceEndpoint endpoint, const Val
   return {endpoint, frontend};
 }
 
-void add_endpoints_of_other_chart(const ServiceEndpoint& base_endpoint,
-                                  std::vector<ServiceEndpoint>& endpoints) {
+void add_commonly_mistaken_service_names(const ServiceEndpoint& base_endpoint,
+                                         std::vector<ServiceEndpoint>& endpoints) {
   if (endpoints.size() == 2) {
     endpoints.emplace_back(base_endpoint).suggested_service =
         in_quotes(endpoints[0].name) + " for spans, and " + in_quotes(endpoints[1].name) +
@@ -127,7 +129,7 @@ void add_endpoints_of_other_chart(const ServiceEndpoint& base_endpoint,
 }
 
 // Returns the Services that either chart could create. Only their names are known.
-std::vector<ServiceEndpoint> possible_endpoints(const ServiceEndpoint& endpoint) {
+std::vector<ServiceEndpoint> guess_endpoints_for_unknown_chart(const ServiceEndpoint& endpoint) {
   std::vector<ServiceEndpoint> endpoints;
   for (const char* suffix : {"", "-distributor", "-query-frontend"})
     endpoints.emplace_back(endpoint).name += suffix;
@@ -136,7 +138,7 @@ std::vector<ServiceEndpoint> possible_endpoints(const ServiceEndpoint& endpoint)
 
 // Returns the tempo.yaml that the chart generates. Returns null if the chart version is unknown, or
 // if anything other than a variable is unknown in the values or in the generated files.
-const helm::TenantFile* find_known_config(const RenderedRelease& release) {
+const helm::TenantFile* find_generated_tempo_yaml(const RenderedRelease& release) {
   const helm::TenantFiles& rendered_files = release.rendered_files;
   const auto is_variable = [](const Gap& gap) { return gap.kind == GapKind::variable; };
   if (release.installation.tool == Tool::values || !rendered_files.unread.empty() ||
@@ -153,8 +155,8 @@ Value parse_config_tree(const helm::TenantFile& config, Documents& documents) {
   return parsed ? std::move(parsed->back()) : Value();
 }
 
-std::map<std::int64_t, AddressUse> listeners_of(const TempoProcess& process,
-                                                const std::string& tag) {
+std::map<std::int64_t, AddressUse> find_listening_ports(const TempoProcess& process,
+                                                        const std::string& tag) {
   const auto find_setting = [&](std::string_view path) -> std::optional<std::string> {
     if (find_path(*process.config, path) == nullptr) return std::nullopt;
     return text_at(*process.config, path);
@@ -201,7 +203,7 @@ std::map<AddressUse, bool> read_receiver_tls(const Value& config) {
 void add_settings(const TempoProcess& process, const std::string& tag, ServiceEndpoint& endpoint) {
   endpoint.needs_tenant = clients_need_tenant(process);
   endpoint.has_tls = read_receiver_tls(*process.config);
-  endpoint.listeners = listeners_of(process, tag);
+  endpoint.listeners = find_listening_ports(process, tag);
   if (endpoint.kind < ServiceEndpoint::Kind::headless) return;
   endpoint.targets.clear();
   for (const auto& [port, use] : endpoint.listeners) endpoint.targets[port] = port;
@@ -227,7 +229,7 @@ std::vector<AddressReference> find_internal_addresses(const TempoProcess& proces
   add(AddressUse::frontends, find_path(config, "querier.frontend_worker.frontend_address"));
   for (const Value& member : items_at(config, "memberlist.join_members"))
     add(AddressUse::members, &member);
-  add(AddressUse::ring, find_unlabelled_ring(config));
+  add(AddressUse::ring, find_join_member_without_cluster_label(config));
   return addresses;
 }
 
@@ -283,7 +285,8 @@ ExposedServices build_exposed_services(const Installation& installation,
 ExposedServices describe_declared_services(const InstallationDraft& draft, Documents& documents) {
   const Installation& installation = draft.installation;
   if (installation.release)
-    return {.place = installation.place, .endpoints = {release_endpoint(draft, documents)}};
+    return {.place = installation.place,
+            .endpoints = {make_endpoint_named_after_release(draft, documents)}};
   TempoProcess process{.config = documents.find(draft.config)};
   for (const WorkloadContainer& reader : installation.readers)
     process.containers.push_back(reader.process);
@@ -298,13 +301,15 @@ ExposedServices find_release_services(const RenderedRelease& release, Documents&
   const Value& values = subchart_values == nullptr ? none : *subchart_values;
   ServiceEndpoint endpoint = installation.exposed.endpoints.front();
   endpoint.name = helm_fullname(endpoint.name, values);
-  const helm::TenantFile* config = find_known_config(release);
+  const helm::TenantFile* config = find_generated_tempo_yaml(release);
   if (config == nullptr)
-    return build_exposed_services(installation, {}, possible_endpoints(endpoint), documents);
+    return build_exposed_services(installation, {}, guess_endpoints_for_unknown_chart(endpoint),
+                                  documents);
   const Value tree = parse_config_tree(*config, documents);
   const TempoProcess process{.config = &tree, .containers = config->tempo.containers};
-  auto endpoints = chart_endpoints(endpoint, values, *config);
-  if (items_at(values, "extraObjects").empty()) add_endpoints_of_other_chart(endpoint, endpoints);
+  auto endpoints = build_chart_service_endpoints(endpoint, values, *config);
+  if (items_at(values, "extraObjects").empty())
+    add_commonly_mistaken_service_names(endpoint, endpoints);
   return build_exposed_services(installation, process, std::move(endpoints), documents);
 }
 

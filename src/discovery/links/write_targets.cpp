@@ -29,8 +29,8 @@ bool selects(const AddressReference& service, const AddressReference& server) {
          std::ranges::includes(server.labels, service.labels);
 }
 
-AddressReferences find_nearest_references(const std::string& file,
-                                          const AddressReferences& references) {
+AddressReferences find_references_closest_to_file(const std::string& file,
+                                                  const AddressReferences& references) {
   std::map<std::pair<std::size_t, bool>, AddressReferences> by_closeness;
   for (const AddressReference* reference : references)
     by_closeness[{path_closeness(reference->place.file, file), reference->place.file == file}]
@@ -45,7 +45,7 @@ bool has_matching_port(const AddressReference& write, const AddressReference& se
 
 }  // namespace
 
-WriteTargets::WriteTargets(const ExternalReferences& external_references)
+RemoteWriteTargets::RemoteWriteTargets(const ExternalReferences& external_references)
     : is_one_cluster_(external_references.is_one_cluster) {
   for (const AddressReference& reference : external_references.mentions) {
     if (reference.use == AddressUse::service) services_.emplace(reference.name, &reference);
@@ -55,37 +55,39 @@ WriteTargets::WriteTargets(const ExternalReferences& external_references)
   }
 }
 
-bool WriteTargets::may_reach(const AddressReference& write, const std::string& tempo_file,
-                             const AddressReference& other) const {
+bool RemoteWriteTargets::may_share_network(const AddressReference& write,
+                                           const std::string& tempo_file,
+                                           const AddressReference& other) const {
   if (!write.is_in_cluster)
     return !other.is_in_cluster && directory_of(other.place.file) == directory_of(tempo_file);
   return other.is_in_cluster && may_share_namespace(write, other) &&
          (is_one_cluster_ || !are_in_different_clusters(tempo_file, other.place.file));
 }
 
-bool WriteTargets::may_receiver_be_enabled(const AddressReference& write,
-                                           const std::string& tempo_file) const {
+bool RemoteWriteTargets::may_receiver_be_enabled(const AddressReference& write,
+                                                 const std::string& tempo_file) const {
   return std::ranges::any_of(flags_, [&](const AddressReference* flag) {
     return write.is_in_cluster ? !are_in_different_clusters(tempo_file, flag->place.file)
                                : are_in_nested_directories(tempo_file, flag->place.file);
   });
 }
 
-std::vector<ServiceEndpoint> WriteTargets::find_endpoints(const AddressReference& write,
-                                                          const std::string& tempo_file) const {
+std::vector<ServiceEndpoint> RemoteWriteTargets::find_endpoints(
+    const AddressReference& write, const std::string& tempo_file) const {
   AddressReferences services;
   const auto [first, end] = services_.equal_range(write.name);
   for (const auto& [name, service] : std::ranges::subrange(first, end))
-    if (may_reach(write, tempo_file, *service) && has_matching_port(write, *service))
+    if (may_share_network(write, tempo_file, *service) && has_matching_port(write, *service))
       services.push_back(service);
   std::vector<ServiceEndpoint> endpoints;
-  for (const AddressReference* service : find_nearest_references(tempo_file, services)) {
+  for (const AddressReference* service : find_references_closest_to_file(tempo_file, services)) {
     AddressReferences servers;
     for (const AddressReference* server : servers_)
-      if (may_reach(write, tempo_file, *server) && selects(*service, *server))
+      if (may_share_network(write, tempo_file, *server) && selects(*service, *server))
         servers.push_back(server);
     if (servers.empty()) return {};
-    for (const AddressReference* server : find_nearest_references(service->place.file, servers))
+    for (const AddressReference* server :
+         find_references_closest_to_file(service->place.file, servers))
       endpoints.push_back({.name = write.name, .is_known = true, .receiver = server->receiver});
   }
   if (may_receiver_be_enabled(write, tempo_file))

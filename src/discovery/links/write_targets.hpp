@@ -9,9 +9,9 @@
 namespace tempo_admission::discovery {
 
 // Borrows `external_references`, which must outlive this object.
-class WriteTargets {
+class RemoteWriteTargets {
  public:
-  explicit WriteTargets(const ExternalReferences& external_references);
+  explicit RemoteWriteTargets(const ExternalReferences& external_references);
 
   // Returns an endpoint for each Prometheus behind the nearest Services that match the address, or
   // an empty list if the files define none. `tempo_file` is the file that declares the Tempo
@@ -20,8 +20,8 @@ class WriteTargets {
                                                             const std::string& tempo_file) const;
 
  private:
-  [[nodiscard]] bool may_reach(const AddressReference& write, const std::string& tempo_file,
-                               const AddressReference& other) const;
+  [[nodiscard]] bool may_share_network(const AddressReference& write, const std::string& tempo_file,
+                                       const AddressReference& other) const;
   [[nodiscard]] bool may_receiver_be_enabled(const AddressReference& write,
                                              const std::string& tempo_file) const;
 

@@ -67,7 +67,7 @@ std::string FileNames::resolve_from_root(std::string_view directory, std::string
   }
 }
 
-std::span<const std::string_view> FileNames::with_prefix(std::string_view prefix) const {
+std::span<const std::string_view> FileNames::files_with_prefix(std::string_view prefix) const {
   const auto first = std::ranges::lower_bound(files_, prefix);
   return {first, std::partition_point(first, files_.end(),
                                       [&](auto file) { return file.starts_with(prefix); })};

@@ -41,7 +41,7 @@ class FileNames {
   [[nodiscard]] std::string resolve_from_root(std::string_view directory,
                                               std::string_view path) const;
   // Returns the files whose names start with `prefix`, such as a directory, in sorted order.
-  [[nodiscard]] std::span<const std::string_view> with_prefix(std::string_view prefix) const;
+  [[nodiscard]] std::span<const std::string_view> files_with_prefix(std::string_view prefix) const;
 
   // Returns the hidden paths, such as "a/.env", that resolve() was asked for but did not find.
   [[nodiscard]] const std::set<std::string>& missing_hidden_paths() const {

@@ -24,7 +24,7 @@ class HclReader {
   // Reads the items of a list, call or object, up to the closing bracket or the end of the file.
   std::vector<Hcl> read_items(Kind kind, int depth) {
     std::vector<Hcl> parsed_items;
-    for (skip_blanks("\n,"); !rest_.empty() && !skip_any("}])"); skip_blanks("\n,")) {
+    for (skip_blanks("\n,"); !rest_.empty() && !skip_one_of("}])"); skip_blanks("\n,")) {
       const auto line = lines_.position(text_.size() - rest_.size()).line;
       auto key = kind == Kind::object ? read_key() : std::string();
       Hcl& item = parsed_items.emplace_back(read_expression(depth));
@@ -41,7 +41,7 @@ class HclReader {
     return !rest_.empty() && characters.find(rest_.front()) != characters.npos;
   }
 
-  bool skip_any(std::string_view characters) {
+  bool skip_one_of(std::string_view characters) {
     const bool is_match = next_is_any_of(characters);
     if (is_match) rest_.remove_prefix(1);
     return is_match;
@@ -55,7 +55,7 @@ class HclReader {
         skip_to(rest_.find('\n'));
       else if (rest_.starts_with("/*"))
         skip_to(std::min(rest_.find("*/"), rest_.size()) + 2);
-      else if (!skip_any(" \t\r") && !skip_any(extra_characters))
+      else if (!skip_one_of(" \t\r") && !skip_one_of(extra_characters))
         return;
     }
   }
@@ -71,10 +71,10 @@ class HclReader {
   // Quotes inside "${...}" do not end the string.
   std::string read_string() {
     std::string text;
-    for (int open = 0; !rest_.empty() && (open > 0 || !skip_any("\"\n"));) {
+    for (int open = 0; !rest_.empty() && (open > 0 || !skip_one_of("\"\n"));) {
       if (next_is_any_of("{") && (open > 0 || text.ends_with('$'))) ++open;
       if (open > 0 && next_is_any_of("}")) --open;
-      const bool is_escape = rest_.size() > 1 && skip_any("\\");
+      const bool is_escape = rest_.size() > 1 && skip_one_of("\\");
       text += is_escape && next_is_any_of("n") ? '\n' : rest_.front();
       skip_to(1);
     }
@@ -98,9 +98,9 @@ class HclReader {
 
   std::string read_key() {
     std::string key;
-    for (auto size = rest_.npos; size != rest_.size() && !skip_any("=:"); skip_blanks()) {
+    for (auto size = rest_.npos; size != rest_.size() && !skip_one_of("=:"); skip_blanks()) {
       size = rest_.size();
-      const auto name = skip_any("\"") ? read_string() : read_word();
+      const auto name = skip_one_of("\"") ? read_string() : read_word();
       key += key.empty() || name.empty() ? name : '.' + name;
     }
     return key;
@@ -110,9 +110,9 @@ class HclReader {
   // right position.
   void skip_brackets() {
     for (std::size_t open = 0; !rest_.empty(); skip_blanks()) {
-      if (skip_any("{[(")) {
+      if (skip_one_of("{[(")) {
         ++open;
-      } else if (skip_any("}])")) {
+      } else if (skip_one_of("}])")) {
         if (--open == 0) return;
       } else {
         read_term(max_depth);
@@ -122,7 +122,7 @@ class HclReader {
 
   // A term that is nested deeper than `max_depth` becomes `Kind::other`.
   Hcl read_term(int depth) {
-    if (skip_any("\"")) return {.kind = Kind::string, .text = read_string()};
+    if (skip_one_of("\"")) return {.kind = Kind::string, .text = read_string()};
     if (rest_.starts_with("<<")) return {.kind = Kind::string, .text = read_heredoc()};
     Hcl value{.kind = Kind::word, .text = read_word()};
     if (!value.text.empty() && (!next_is_any_of("(") || depth == max_depth)) return value;

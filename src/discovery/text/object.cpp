@@ -50,28 +50,29 @@ bool is_empty(const Value& value) {
 
 // Returns whether the key is known, empty, or an extension ("x-"). `known_keys` may allow a key
 // with only one value, as in "valuesMerge=override".
-bool is_harmless_key(const std::string& path, const Value& value, std::string_view known_keys) {
+bool is_known_or_ignorable_key(const std::string& path, const Value& value,
+                               std::string_view known_keys) {
   return is_listed(path, known_keys) || is_listed(path + '=' + text_at(value, ""), known_keys) ||
          is_empty(value) || path.starts_with("x-");
 }
 
-void add_gaps_for_unknown_keys(const Value& mapping, const std::string& prefix,
-                               std::string_view known_keys, const Documents& documents,
-                               std::vector<Gap>& gaps) {
+void report_unsupported_keys(const Value& mapping, const std::string& prefix,
+                             std::string_view known_keys, const Documents& documents,
+                             std::vector<Gap>& gaps) {
   for (const Member& member : mapping.members) {
     const std::string path = prefix + member.key;
-    if (is_harmless_key(path, member.value, known_keys)) continue;
+    if (is_known_or_ignorable_key(path, member.value, known_keys)) continue;
     const bool has_known_keys =
         member.value.kind == NodeKind::mapping && has_any_word(known_keys, {' ' + path + '.'});
     if (has_known_keys) {
-      add_gaps_for_unknown_keys(member.value, path + '.', known_keys, documents, gaps);
+      report_unsupported_keys(member.value, path + '.', known_keys, documents, gaps);
       continue;
     }
     const bool is_patch = is_listed(path, patch_keys);
-    if (is_patch && !may_change_tempo(member.value)) continue;
+    if (is_patch && !may_patch_affect_tempo(member.value)) continue;
     const bool may_change_anything = is_patch || is_listed(path, unrestricted_keys);
-    gaps.push_back(unfollowed_key_gap(documents.place(member), path,
-                                      may_change_anything ? GapKind::patch : GapKind::values));
+    gaps.push_back(make_unsupported_key_gap(
+        documents.place(member), path, may_change_anything ? GapKind::patch : GapKind::values));
   }
 }
 
@@ -106,7 +107,7 @@ std::string release_label_of(const Value& object) {
   return name.empty() || instance.empty() ? "" : name + '/' + instance;
 }
 
-Gap unfollowed_key_gap(Place place, std::string_view key, GapKind kind) {
+Gap make_unsupported_key_gap(Place place, std::string_view key, GapKind kind) {
   return {std::move(place), in_quotes(key) + " is not followed, and may change Tempo's settings",
           kind};
 }
@@ -121,13 +122,13 @@ std::string relative_to_subchart(const std::string& path, const std::string& sub
   return path.starts_with(subchart + '.') ? path.substr(subchart.size() + 1) : path;
 }
 
-bool may_change_tempo(const Value& patch) {
+bool may_patch_affect_tempo(const Value& patch) {
   return mentions(patch, {"ConfigMap", ".yaml", "image", "args", "command", "configMap"});
 }
 
-void add_gaps_for_unknown_keys(const Value& mapping, std::string_view known_keys,
-                               const Documents& documents, std::vector<Gap>& gaps) {
-  add_gaps_for_unknown_keys(mapping, {}, ' ' + std::string(known_keys), documents, gaps);
+void report_unsupported_keys(const Value& mapping, std::string_view known_keys,
+                             const Documents& documents, std::vector<Gap>& gaps) {
+  report_unsupported_keys(mapping, {}, ' ' + std::string(known_keys), documents, gaps);
 }
 
 void add_declarations(const Object& object, Documents& documents, Declarations& declared) {
@@ -141,7 +142,7 @@ void add_declarations(const Object& object, Documents& documents, Declarations& 
   if (helm::is_for_operator(*object.tree))
     return declared.resources.push_back(read_operator_resource(object));
   append(declared.containers, find_tempo_containers(object, documents));
-  add_references(object, documents, declared);
+  add_releases_and_chart_sources(object, documents, declared);
 }
 
 }  // namespace tempo_admission::discovery

@@ -53,12 +53,12 @@ struct Object {
 [[nodiscard]] std::string release_label_of(const yaml::Value& object);
 
 // Returns whether a patch to a chart's output may change Tempo's files, image or flags.
-[[nodiscard]] bool may_change_tempo(const Value& patch);
+[[nodiscard]] bool may_patch_affect_tempo(const Value& patch);
 
 // Returns a `Gap` saying that `key` is not understood and may change Tempo's settings. `key` may
 // also be a command-line flag.
-[[nodiscard]] Gap unfollowed_key_gap(Place place, std::string_view key,
-                                     GapKind kind = GapKind::values);
+[[nodiscard]] Gap make_unsupported_key_gap(Place place, std::string_view key,
+                                           GapKind kind = GapKind::values);
 
 // Returns the value path that a --set parameter affects, for Gap::only_value. Both "a.b" and
 // "a.b[0].c" give "a.b". Returns an empty string if the name contains a variable.
@@ -72,8 +72,8 @@ struct Object {
 // Reports each key of the mapping that is not in `known_keys`, by adding it to `gaps`. `known_keys`
 // is a space-separated list. Each item is "key", or "key.inner" to allow only some nested keys, or
 // "key=value" to allow only one value.
-void add_gaps_for_unknown_keys(const Value& mapping, std::string_view known_keys,
-                               const Documents& documents, std::vector<Gap>& gaps);
+void report_unsupported_keys(const Value& mapping, std::string_view known_keys,
+                             const Documents& documents, std::vector<Gap>& gaps);
 
 // Value paths that only Tempo's charts have.
 inline constexpr auto tempo_only_value_paths = std::to_array<std::string_view>(
@@ -96,7 +96,8 @@ inline constexpr auto tempo_only_value_paths = std::to_array<std::string_view>(
 void set_chart_name(const std::string& name, ReleaseReference& release);
 
 // Adds the releases and chart sources of a document.
-void add_references(const Object& object, Documents& documents, Declarations& declared);
+void add_releases_and_chart_sources(const Object& object, Documents& documents,
+                                    Declarations& declared);
 
 [[nodiscard]] ConfigObject read_config_object(const Object& object, Documents& documents);
 
@@ -135,7 +136,7 @@ void add_volume_mounts(const yaml::Value& source, const yaml::Value& mount,
 // Adds the object to `access_objects` if it affects the tenants' access tokens or limits. Examples
 // are a tenant declaration, a gateway, a NetworkPolicy and an Ingress.
 void add_access_object(const yaml::Value& object, const Place& place,
-                       std::vector<AccessObject>& access_objects);
+                       std::vector<TenantAccessObject>& access_objects);
 
 // Builds a selector that requires every label in the mapping.
 [[nodiscard]] kube::LabelSelector selector_for_labels(std::span<const yaml::Member> labels);
@@ -145,7 +146,7 @@ void add_access_object(const yaml::Value& object, const Place& place,
 
 // Classifies the nginx.conf of a gateway that checks tenants' tokens. Returns `gateway_rules` if it
 // has all required rules and nothing bypasses them, and `gateway` otherwise.
-[[nodiscard]] AccessObject::Kind classify_gateway(std::string_view nginx_config);
+[[nodiscard]] TenantAccessObject::Kind classify_gateway(std::string_view nginx_config);
 
 // Adds everything that the object declares, such as releases, ConfigMaps, Services and containers.
 void add_declarations(const Object& object, Documents& documents, Declarations& declared);

@@ -98,11 +98,11 @@ class StrategicMerge {
 };
 
 // Removes keys without a value ("key:"), as kustomize's merge does. An explicit `null` is kept.
-void remove_bare_keys(Value& value) {
+void remove_keys_without_value(Value& value) {
   std::erase_if(value.members, [](const Member& member) {
     return is_null(member.value) && member.value.source && member.value.source.text().empty();
   });
-  for (Member& member : value.members) remove_bare_keys(member.value);
+  for (Member& member : value.members) remove_keys_without_value(member.value);
 }
 
 std::string unescape_pointer_token(std::string_view token) {
@@ -122,8 +122,8 @@ Value* find_child(Value& value, const std::string& key) {
 
 // Applies a JSON patch operation to a list. `added` is null for "remove". Returns false if the
 // index is invalid.
-bool apply_list_operation(Value& list, const std::string& key, std::string_view op,
-                          const Value* added) {
+bool apply_json_patch_list_operation(Value& list, const std::string& key, std::string_view op,
+                                     const Value* added) {
   const auto index = key == "-" ? list.items.size() : parse_index(key).value_or(key.npos);
   if (index > list.items.size() || (op != "add" && index == list.items.size())) return false;
   auto position = list.items.begin() + static_cast<std::ptrdiff_t>(index);
@@ -144,7 +144,7 @@ Value* find_pointer_parent(Value& object, std::string_view pointer) {
 
 // Applies one JSON patch operation, and returns false if that fails. As in kustomize, `replace` may
 // also add a key. A new key gets the location of the operation's `path`.
-bool apply_operation(Value& object, const Value& operation) {
+bool apply_json_patch_operation(Value& object, const Value& operation) {
   const auto op = text_at(operation, "op");
   const auto path = text_at(operation, "path");
   if (op == "test") return true;  // if the test fails, nothing is deployed anyway
@@ -154,7 +154,8 @@ bool apply_operation(Value& object, const Value& operation) {
   Value* parent = find_pointer_parent(object, path);
   if (parent == nullptr) return false;
   const auto key = unescape_pointer_token(path.substr(path.rfind('/') + 1));
-  if (parent->kind == NodeKind::sequence) return apply_list_operation(*parent, key, op, added);
+  if (parent->kind == NodeKind::sequence)
+    return apply_json_patch_list_operation(*parent, key, op, added);
   const auto removed =
       std::erase_if(parent->members, [&](auto& member) { return member.key == key; });
   if (added == nullptr) return removed > 0;
@@ -168,11 +169,11 @@ bool apply_operation(Value& object, const Value& operation) {
 std::optional<Value> apply_patch(Value object, const Value& patch) {
   if (patch.kind == NodeKind::sequence) {
     for (const Value& operation : patch.items)
-      if (!apply_operation(object, operation)) return std::nullopt;
+      if (!apply_json_patch_operation(object, operation)) return std::nullopt;
     return object;
   }
   if (patch.kind != NodeKind::mapping) return std::nullopt;
-  remove_bare_keys(object);
+  remove_keys_without_value(object);
   StrategicMerge merge(text_at(object, "kind"));
   if (!merge.merge(object, patch, {})) object = {};
   return merge.is_understood ? std::optional(std::move(object)) : std::nullopt;

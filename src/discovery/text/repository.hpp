@@ -55,7 +55,7 @@ class Repository {
   std::span<const FileFacts> facts;
   FileNames names;
   Documents& documents;
-  Nearest<const ConfigObject> config_objects;  // as defined in the files, before kustomize
+  ClosestFileIndex<const ConfigObject> config_objects;  // as defined in the files, before kustomize
 
  private:
   std::map<std::string_view, const FileFacts*> by_file_;

@@ -18,16 +18,16 @@ namespace {
 
 // A bracketed construct, such as "$(...)", that stays within one word even if it contains spaces.
 // "{{" starts a variable in a justfile.
-struct ShellGroup {
+struct BracketedShellSyntax {
   std::string_view start;
   char end;
   std::string_view normalized_start;
 };
-constexpr auto groups = std::to_array<ShellGroup>({{"$(", ')', "$("},
-                                                   {"${", '}', "${"},
-                                                   {"<(", ')', "$(run "},
-                                                   {"`", '`', "$(run "},
-                                                   {"{{", '}', "{{"}});
+constexpr auto groups = std::to_array<BracketedShellSyntax>({{"$(", ')', "$("},
+                                                             {"${", '}', "${"},
+                                                             {"<(", ')', "$(run "},
+                                                             {"`", '`', "$(run "},
+                                                             {"{{", '}', "{{"}});
 
 class ShellReader {
  public:
@@ -91,7 +91,7 @@ class ShellReader {
     command.words.push_back(read_word());
   }
 
-  bool copy_group(std::string& word) {
+  bool try_copy_bracketed_expression(std::string& word) {
     const auto* const group = std::ranges::find_if(
         groups, [this](auto& candidate) { return rest_.starts_with(candidate.start); });
     if (group == groups.end()) return false;
@@ -107,14 +107,14 @@ class ShellReader {
     return true;
   }
 
-  static void add_literal(char c, std::string& word) { word.append(c == '$' ? 2 : 1, c); }
+  static void append_literal_char(char c, std::string& word) { word.append(c == '$' ? 2 : 1, c); }
 
   void read_double_quoted(std::string& word) {
     while (!rest_.empty() && !skip("\"")) {
-      if (skip("\\\n") || copy_group(word)) continue;
+      if (skip("\\\n") || try_copy_bracketed_expression(word)) continue;
       const char c = take_char();
       if (c == '\\' && starts_with_any("\"\\$`"))
-        add_literal(take_char(), word);
+        append_literal_char(take_char(), word);
       else
         word += c;
     }
@@ -123,7 +123,7 @@ class ShellReader {
   std::string read_word() {
     std::string word;
     while (!rest_.empty()) {
-      if (skip("\\\n") || skip("\\\r\n") || copy_group(word)) continue;
+      if (skip("\\\n") || skip("\\\r\n") || try_copy_bracketed_expression(word)) continue;
       if (starts_with_any(" \t\r\n;&|()<>")) break;
       const char c = take_char();
       if (c == '"')
@@ -131,7 +131,7 @@ class ShellReader {
       else if (c == '\'')
         read_single_quoted(word);
       else if (c == '\\' && !rest_.empty())
-        add_literal(take_char(), word);
+        append_literal_char(take_char(), word);
       else
         word += c;
     }
@@ -139,7 +139,7 @@ class ShellReader {
   }
 
   void read_single_quoted(std::string& word) {
-    while (!rest_.empty() && !skip("'")) add_literal(take_char(), word);
+    while (!rest_.empty() && !skip("'")) append_literal_char(take_char(), word);
   }
 
   std::string_view text_;

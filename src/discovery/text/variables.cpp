@@ -21,7 +21,7 @@ constexpr int max_nesting = 8;  // for defaults that contain defaults
 // A longer value counts as unknown, so that a few lines cannot multiply to gigabytes.
 constexpr std::size_t max_value_bytes = 4096;
 
-std::size_t name_length(std::string_view text) {
+std::size_t leading_identifier_length(std::string_view text) {
   const auto is_other = [](char c) { return c != '_' && !is_letter_or_digit(c); };
   return static_cast<std::size_t>(std::ranges::find_if(text, is_other) - text.begin());
 }
@@ -43,11 +43,11 @@ std::size_t bracketed_length(std::string_view text, char closing) {
 std::size_t variable_length(std::string_view text, const Variables& variables) {
   if (text.starts_with("${")) return variables.has_braces ? bracketed_length(text, '}') : 0;
   if (text.starts_with("$(")) return variables.has_parentheses ? bracketed_length(text, ')') : 0;
-  const auto name = name_length(text.substr(1));
+  const auto name = leading_identifier_length(text.substr(1));
   return variables.has_bare_names && name > 0 ? name + 1 : 0;
 }
 
-Expanded expand(std::string_view text, const Variables& variables, int depth);
+ExpandedText expand(std::string_view text, const Variables& variables, int depth);
 
 // Returns the value of an unset variable, or nullopt if it is unknown. For "${A:-b}", `rest` is
 // "-b".
@@ -57,7 +57,7 @@ std::optional<std::string> resolve_default(std::string_view rest, const Variable
   if (!has_default)
     return variables.unset == Variables::Unset::default_or_empty ? std::optional("") : std::nullopt;
   if (depth == max_nesting) return std::nullopt;
-  Expanded fallback = expand(rest.substr(1), variables, depth + 1);
+  ExpandedText fallback = expand(rest.substr(1), variables, depth + 1);
   if (!fallback.unknown.empty()) return std::nullopt;
   return std::move(fallback.text);
 }
@@ -85,14 +85,15 @@ std::optional<std::string> resolve_variable(std::string_view raw_variable,
   const std::string inner(is_bare ? raw_variable.substr(1)
                                   : raw_variable.substr(2, raw_variable.size() - 3));
   // Terraform's names have dots and dashes.
-  const auto length = variables.defined.contains(inner) ? inner.size() : name_length(inner);
+  const auto length =
+      variables.defined.contains(inner) ? inner.size() : leading_identifier_length(inner);
   if (length == 0) return {};
   auto value = resolve_variable(inner.substr(0, length), inner.substr(length), variables, depth);
   return value && value->size() <= max_value_bytes ? value : std::nullopt;
 }
 
-Expanded expand(std::string_view text, const Variables& variables, int depth) {
-  Expanded result;
+ExpandedText expand(std::string_view text, const Variables& variables, int depth) {
+  ExpandedText result;
   for (const std::string_view marker : variables.template_markers)
     if (has_any_word(text, {marker})) result.unknown.emplace_back(marker);
   const bool has_dollars = variables.has_braces || variables.has_parentheses;
@@ -118,11 +119,11 @@ Expanded expand(std::string_view text, const Variables& variables, int depth) {
 
 }  // namespace
 
-Expanded expand(std::string_view text, const Variables& variables) {
+ExpandedText expand(std::string_view text, const Variables& variables) {
   return expand(text, variables, 0);
 }
 
-Gap variable_gap(Place place, const std::string& variable) {
+Gap make_unknown_variable_gap(Place place, const std::string& variable) {
   if (!variable.starts_with('$'))
     return {std::move(place), "is a template; render it first", GapKind::variable, variable};
   const auto start = std::min(variable.find_first_not_of("${( "), variable.size());

@@ -20,7 +20,7 @@
 namespace tempo_admission::discovery {
 namespace {
 
-using AccessKind = AccessObject::Kind;
+using AccessKind = TenantAccessObject::Kind;
 
 std::string annotation_at(const Value& object, std::string_view key) {
   for (const Member& member : members_at(object, "metadata.annotations"))
@@ -63,8 +63,8 @@ bool is_allow_all_rule(const Value& rule) {
          (ports.empty() || !std::ranges::all_of(ports, is_gossip));
 }
 
-void add_network_policy(const Value& object, AccessObject policy,
-                        std::vector<AccessObject>& access_objects) {
+void add_network_policy(const Value& object, TenantAccessObject policy,
+                        std::vector<TenantAccessObject>& access_objects) {
   const auto types = items_at(object, "spec.policyTypes");
   if (types.size() == 1 && text_at(types.front(), "") == "Egress") return;
   const bool is_open = std::ranges::any_of(items_at(object, "spec.ingress"), is_allow_all_rule);
@@ -84,8 +84,8 @@ std::set<std::string> backend_service_names(const Value& route) {
   return names;
 }
 
-void add_access_config_map(const Value& object, const Place& place,
-                           std::vector<AccessObject>& access_objects) {
+void add_tenant_or_gateway_config_map(const Value& object, const Place& place,
+                                      std::vector<TenantAccessObject>& access_objects) {
   const bool is_declaration =
       label_at(object, "tempo-admission.io/tenants") == "true" &&
       annotation_at(object, tempo::backend_annotation) == tempo::gateway_backend;
@@ -100,7 +100,7 @@ void add_access_config_map(const Value& object, const Place& place,
     access_objects.push_back({classify_gateway(config), place, {}, release_pod_selector(object)});
 }
 
-bool mounts_passwords(const Value& workload) {
+bool mounts_token_password_secret(const Value& workload) {
   return std::ranges::any_of(
       items_at(workload, "spec.template.spec.volumes"), [](const Value& volume) {
         return text_at(volume, "secret.secretName") == helm::tokens_password_secret;
@@ -128,18 +128,18 @@ bool is_allow_all_peer(const Value& peer) {
          selects_all("podSelector");
 }
 
-AccessObject::Kind classify_gateway(std::string_view nginx_config) {
+TenantAccessObject::Kind classify_gateway(std::string_view nginx_config) {
   return helm::check_gateway(nginx_config).empty() ? AccessKind::gateway_rules
                                                    : AccessKind::gateway;
 }
 
 void add_access_object(const Value& object, const Place& place,
-                       std::vector<AccessObject>& access_objects) {
+                       std::vector<TenantAccessObject>& access_objects) {
   const std::string kind = text_at(object, "kind");
   const std::string name = kind + ' ' + in_quotes(text_at(object, "metadata.name"));
   const auto selector = members_at(object, "spec.selector");
   if (kind == "ConfigMap")
-    add_access_config_map(object, place, access_objects);
+    add_tenant_or_gateway_config_map(object, place, access_objects);
   else if (kind == "NetworkPolicy")
     add_network_policy(object, {.place = place, .name = name}, access_objects);
   else if (is_listed(kind, "Ingress HTTPRoute GRPCRoute"))
@@ -148,7 +148,7 @@ void add_access_object(const Value& object, const Place& place,
            is_listed(text_at(object, "spec.type"), "LoadBalancer NodePort"))
     access_objects.push_back(
         {AccessKind::external_service, place, name, selector_for_labels(selector)});
-  else if (mounts_passwords(object))
+  else if (mounts_token_password_secret(object))
     access_objects.push_back({AccessKind::gateway, place, name, release_pod_selector(object)});
 }
 

@@ -51,7 +51,7 @@ void fill_template(Value& value, const Value& element) {
     if (member.key != "values") fill_template(member.value, element);
 }
 
-std::vector<const Value*> literal_elements(const Value& set) {
+std::vector<const Value*> list_generator_elements(const Value& set) {
   std::vector<const Value*> elements;
   for (const Value& generator : items_at(set, "spec.generators")) {
     if (generator.members.size() != 1 || members_at(generator, "list").size() != 1) return {};
@@ -73,7 +73,7 @@ std::vector<Object> expand_application_set(const Object& set, Documents& documen
   std::erase_if(find_member(without_generators, "spec")->members,
                 [](const Member& member) { return member.key == "generators"; });
   std::vector<Object> applications;
-  for (const Value* element : literal_elements(*set.tree)) {
+  for (const Value* element : list_generator_elements(*set.tree)) {
     Value filled = without_generators;
     fill_template(filled, *element);
     Object& application = applications.emplace_back(set);

@@ -41,7 +41,7 @@ bool may_send_tenant_header(const Value& client) {
 
 // Returns whether a pipeline uses the exporter. Returns true if there are no pipelines, because
 // another layer of values then defines them.
-bool is_in_pipeline(const Value& collector, const std::string& exporter) {
+bool is_exporter_in_pipeline(const Value& collector, const std::string& exporter) {
   const auto pipelines = members_at(collector, "service.pipelines");
   return pipelines.empty() || std::ranges::any_of(pipelines, [&](const Member& pipeline) {
            return std::ranges::any_of(items_at(pipeline.value, "exporters"),
@@ -73,8 +73,8 @@ struct AddressReader {
   // Adds the address at `key` of `client`, a data source or collector exporter. TLS is recorded
   // only if `file` defines pipelines. Without them, `file` is incomplete, and another layer of
   // values may add TLS settings.
-  void add_client(AddressUse use, const Value& client, std::string_view key,
-                  const Value& file) const {
+  void add_client_address(AddressUse use, const Value& client, std::string_view key,
+                          const Value& file) const {
     const Value* address = find_member(client, key);
     if (address == nullptr) return;
     AddressReference reference = parse_address(use, *address, target_namespace(object), documents);
@@ -85,22 +85,23 @@ struct AddressReader {
     if (!reference.name.empty()) references.push_back(std::move(reference));
   }
 
-  void add_clients(const Value& value) const {
-    if (text_at(value, "type") == "tempo") add_client(AddressUse::query, value, "url", value);
+  void add_data_source_and_exporter_addresses(const Value& value) const {
+    if (text_at(value, "type") == "tempo")
+      add_client_address(AddressUse::query, value, "url", value);
     for (const Member& exporter : members_at(value, "exporters")) {
       const auto type = exporter.key.substr(0, exporter.key.find('/'));
-      if (!is_in_pipeline(value, exporter.key)) continue;
+      if (!is_exporter_in_pipeline(value, exporter.key)) continue;
       if (is_listed(type, "otlp otlp_grpc"))
-        add_client(AddressUse::otlp_grpc, exporter.value, "endpoint", value);
+        add_client_address(AddressUse::otlp_grpc, exporter.value, "endpoint", value);
       if (is_listed(type, "otlphttp otlp_http"))
-        add_client(AddressUse::otlp_http, exporter.value,
-                   find_member(exporter.value, "traces_endpoint") ? "traces_endpoint" : "endpoint",
-                   value);
+        add_client_address(
+            AddressUse::otlp_http, exporter.value,
+            find_member(exporter.value, "traces_endpoint") ? "traces_endpoint" : "endpoint", value);
     }
   }
 
   void visit(const Value& value, int depth) const {
-    add_clients(value);
+    add_data_source_and_exporter_addresses(value);
     for (const Value& item : value.items) visit(item, depth);
     for (const Member& member : value.members) visit(member.value, depth);
     const auto* text = std::get_if<std::string>(&value.scalar);
@@ -112,7 +113,7 @@ struct AddressReader {
   // Records a ring only for a complete Loki or Mimir configuration. Helm values are not enough,
   // because the chart may add a cluster label.
   void visit_document(const Value& document, int depth) const {
-    const Value* ring = find_unlabelled_ring(document);
+    const Value* ring = find_join_member_without_cluster_label(document);
     if (ring && (find_member(document, "schema_config") || find_member(document, "blocks_storage")))
       references.push_back(parse_address(AddressUse::ring, *ring, {}, documents));
     visit(document, depth);
@@ -149,7 +150,7 @@ std::string target_namespace(const Value& object) {
       text_at_or(object, "spec.targetNamespace", text_at(object, "metadata.namespace")));
 }
 
-const Value* find_unlabelled_ring(const Value& config) {
+const Value* find_join_member_without_cluster_label(const Value& config) {
   const Value* members = find_path(config, "memberlist.join_members");
   if (members == nullptr || !text_at(config, "memberlist.cluster_label").empty()) return nullptr;
   if (!members->items.empty()) return members->items.data();

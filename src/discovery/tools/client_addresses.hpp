@@ -25,6 +25,6 @@ namespace tempo_admission::discovery {
 
 // Returns the first of a configuration's `memberlist.join_members`. Returns null if there are none,
 // or if the ring has a cluster label.
-[[nodiscard]] const yaml::Value* find_unlabelled_ring(const yaml::Value& config);
+[[nodiscard]] const yaml::Value* find_join_member_without_cluster_label(const yaml::Value& config);
 
 }  // namespace tempo_admission::discovery

@@ -46,7 +46,7 @@ constexpr std::string_view other_options =
 // Defines a variable. If a script assigns two different values to it, the value becomes unknown.
 void define_script_variable(const std::string& name, const std::string& text,
                             Variables& variables) {
-  const Expanded value = expand(text, variables);
+  const ExpandedText value = expand(text, variables);
   const auto [defined, is_new] = variables.defined.try_emplace(name, value.text);
   if (!value.unknown.empty() || defined->second != value.text) defined->second.reset();
 }
@@ -111,7 +111,7 @@ class HelmCommand {
   // Parses the words after the program's name. Returns nullopt unless the command installs or
   // upgrades a chart.
   std::optional<ReleaseReference> read(std::span<const std::string> words) {
-    for (const std::string& word : words) add_words(word);
+    for (const std::string& word : words) add_argument_splitting_flag_variables(word);
     for (std::size_t word_index = 0; word_index < words_.size(); ++word_index)
       read_word(word_index);
     if (positional_.size() < 2 || !is_listed(positional_[0], "install upgrade")) return {};
@@ -131,7 +131,7 @@ class HelmCommand {
   }
 
   // Adds a word of the command. A variable that holds several flags is split into separate words.
-  void add_words(const std::string& word) {
+  void add_argument_splitting_flag_variables(const std::string& word) {
     const auto text = expand_word(word);
     if (!word.starts_with('$') || !(text.empty() || text.starts_with('-')))
       return words_.push_back(word);
@@ -161,7 +161,7 @@ class HelmCommand {
       for (const auto& assignment : split_flag_value(value)) add_parameter(flag, assignment);
     } else {
       const GapKind kind = flag == "--post-renderer" ? GapKind::patch : GapKind::values;
-      release_.origin.gaps.push_back(unfollowed_key_gap(release_.origin.place, flag, kind));
+      release_.origin.gaps.push_back(make_unsupported_key_gap(release_.origin.place, flag, kind));
       if (flag.starts_with("--set-") && split_flag_value(value).size() == 1)
         release_.origin.gaps.back().only_value =
             value_path_of_parameter(value.substr(0, value.find('=')));
@@ -170,7 +170,7 @@ class HelmCommand {
 
   // Adds a values file. A path that starts with a variable is not affected by an earlier `cd`.
   void add_file(const std::string& file) {
-    release_.layers.push_back({.by = LayerReference::By::any_file,
+    release_.layers.push_back({.by = ValuesLayerReference::By::any_file,
                                .name = expand_script_path(file, *variables_),
                                .working_directory = file.starts_with('$') ? "" : directory_});
   }
@@ -190,7 +190,7 @@ class HelmCommand {
   }
 
   void set_chart(const std::string& word) {
-    const Expanded chart = expand(word, *variables_);
+    const ExpandedText chart = expand(word, *variables_);
     release_.directory =
         (word.starts_with('$') ? "" : directory_) + expand_script_path(word, *variables_);
     if (chart.unknown.empty() || chart.text.find("://") != chart.text.npos)

@@ -58,7 +58,7 @@ helm::Environment read_env_file(std::string_view text, Variables& variables) {
     value = quote ? value.substr(1, value.find(quote, 1) - 1)
                   : without_blanks_around(value.substr(0, value.find(" #")));
     auto [result, unknown] =
-        quote == '\'' ? Expanded{std::string(value)} : expand(value, variables);
+        quote == '\'' ? ExpandedText{std::string(value)} : expand(value, variables);
     const std::string name(without_blanks_around(line.substr(0, equals)));
     environment[name] = helm::fingerprint_of(result);
     variables.defined[name] = unknown.empty() ? std::optional(std::move(result)) : std::nullopt;
@@ -110,7 +110,7 @@ struct ComposeService {
                                     is_in_repository ? base_directory + source : ""};
   }
 
-  void set_access(const std::string& path, bool is_read_only) {
+  void set_mount_access_mode(const std::string& path, bool is_read_only) {
     file_systems[path] = {
         .path = path,
         .access = is_read_only ? FileSystem::Access::read_only : FileSystem::Access::writable};
@@ -176,17 +176,18 @@ class ComposeProject {
       apply_dockerfile(documents_.text(dockerfile).value_or(""), service);
     const Place place = documents_.place(declared);
     defining_files_.insert(dockerfile);
-    Container container{.tool = Tool::compose,
-                        .origin = {.place = place,
-                                   .gaps = std::move(service.gaps),
-                                   .build = std::make_shared<BuildRecipe>(
-                                       BuildRecipe{Renderer::compose, files_, defining_files_})},
-                        .name = declared.key,
-                        .reader = {place}};
+    Container container{
+        .tool = Tool::compose,
+        .origin = {.place = place,
+                   .gaps = std::move(service.gaps),
+                   .build = std::make_shared<KustomizeOrComposeRecipe>(
+                       KustomizeOrComposeRecipe{Renderer::compose, files_, defining_files_})},
+        .name = declared.key,
+        .reader = {place}};
     auto words = service.entrypoint.value_or(std::vector<std::string>());
     if (service.command) append(words, *service.command);
     if (!service.dockerfile.empty() && service.image.empty())
-      container.origin.gaps.push_back(unfollowed_key_gap(place, "build"));
+      container.origin.gaps.push_back(make_unsupported_key_gap(place, "build"));
     if (!set_image_and_command(container, declared.key, service.image, std::move(words))) return {};
     TempoContainer& process = container.reader.process;
     process.name = "the service " + in_quotes(declared.key);
@@ -228,13 +229,13 @@ class ComposeProject {
     defining_files_.insert(file);
     if (const Value* base = find_member(*definition, "extends"))
       merge_base_service(*base, file, base_directory, service, depth);
-    add_gaps_for_unknown_keys(*definition, known_service_keys, documents_, service.gaps);
+    report_unsupported_keys(*definition, known_service_keys, documents_, service.gaps);
     for (const Member& member : definition->members) {
       if (is_one_of(member.value.source.tag(), {"!reset", "!override"}))
-        service.gaps.push_back(unfollowed_key_gap(documents_.place(member),
-                                                  member.value.source.tag(), GapKind::patch));
+        service.gaps.push_back(make_unsupported_key_gap(documents_.place(member),
+                                                        member.value.source.tag(), GapKind::patch));
       merge_key(member, base_directory, service);
-      merge_file_systems(member, service);
+      merge_tmpfs_and_read_only(member, service);
       if (member.key == "environment") merge_environment(member.value, service);
       if (member.key == "env_file") merge_env_files(member.value, base_directory, service);
     }
@@ -251,7 +252,7 @@ class ComposeProject {
     const auto path = expanded_text_at(base, "file");
     const auto other = path.empty() ? file : repository_.names.resolve(base_directory, path);
     if (other.empty() || depth == max_extends)
-      return service.gaps.push_back(unfollowed_key_gap(documents_.place(base), "extends"));
+      return service.gaps.push_back(make_unsupported_key_gap(documents_.place(base), "extends"));
     if (other != file) extended_.insert(other + ':' + name);
     merge_definition(other, name, other == file ? base_directory : std::string(directory_of(other)),
                      service, depth + 1);
@@ -270,7 +271,7 @@ class ComposeProject {
     service.context = base_directory + "./" + expanded_text_at(build, "context") +
                       expanded_text_at(build, "") + '/';
     service.dockerfile = text_at_or(build, "dockerfile", "Dockerfile");
-    add_gaps_for_unknown_keys(build, "context dockerfile", documents_, service.gaps);
+    report_unsupported_keys(build, "context dockerfile", documents_, service.gaps);
   }
 
   // Merges a `healthcheck`. Its `test` is either a script, which Docker runs with /bin/sh, or a
@@ -341,13 +342,13 @@ class ComposeProject {
   }
 
   // `tmpfs` is "PATH:OPTIONS", or a list of them.
-  void merge_file_systems(const Member& member, ComposeService& service) const {
+  void merge_tmpfs_and_read_only(const Member& member, ComposeService& service) const {
     const auto text = expanded_text_at(member.value, "");
-    if (member.key == "read_only") service.set_access("/", text == "true");
+    if (member.key == "read_only") service.set_mount_access_mode("/", text == "true");
     if (member.key != "tmpfs") return;
     for (const Value& item : text.empty() ? member.value.items : std::span(&member.value, 1)) {
       const auto mount = expanded_text_at(item, "");
-      service.set_access(mount.substr(0, mount.find(':')), false);
+      service.set_mount_access_mode(mount.substr(0, mount.find(':')), false);
     }
   }
 
@@ -363,18 +364,20 @@ class ComposeProject {
     const auto target =
         parts.empty() ? expanded_text_at(volume, "target") : std::string(parts[parts.size() > 1]);
     service.mount(target, base_directory, is_path ? source : "");
-    service.set_access(target, parts.size() > 2 ? is_one_of("ro", split(parts[2], ','))
-                                                : expanded_text_at(volume, "read_only") == "true");
+    service.set_mount_access_mode(target, parts.size() > 2
+                                              ? is_one_of("ro", split(parts[2], ','))
+                                              : expanded_text_at(volume, "read_only") == "true");
     service.file_systems[target].volume = describe_storage(source);
     const bool is_copied =
         text_at(volume, "type") != "tmpfs" && !mentions(volume, {"nocopy", "subpath"});
-    if (is_copied && !is_path && is_fresh_local_volume(source) && !may_change_volume_owner(source))
+    if (is_copied && !is_path && is_docker_created_local_volume(source) &&
+        !may_change_volume_owner(source))
       service.file_systems[target].owner = FileSystem::Owner::as_in_image;
   }
 
   // Returns whether Docker creates the volume itself, with the default local driver. An anonymous
   // volume has an empty `source`.
-  [[nodiscard]] bool is_fresh_local_volume(const std::string& source) const {
+  [[nodiscard]] bool is_docker_created_local_volume(const std::string& source) const {
     return !source.starts_with('.') && source.find_first_of("/~$") == std::string::npos &&
            std::ranges::none_of(files_, [&](const std::string& file) {
              const Value* defined = documents_.find({file, {}, {{"volumes"}, {source}}});
@@ -481,8 +484,8 @@ std::vector<std::string> find_project_files(const std::string& file, const Membe
 // Handles Compose's `include`. An included file is read as a separate project, which is inaccurate
 // if the including `file` supplies variables or further files. In that case, its containers are
 // marked as only partly known.
-void add_gaps_for_includes(const std::string& file, Repository& repository,
-                           std::vector<Container>& containers) {
+void mark_included_containers_partial(const std::string& file, Repository& repository,
+                                      std::vector<Container>& containers) {
   const auto directory = directory_of(file);
   for (const Value& item : items_at(repository.documents.root_value_of(file), "include")) {
     // The result is unused: resolve() records a missing hidden file, so that the search reads it
@@ -501,9 +504,9 @@ void add_gaps_for_includes(const std::string& file, Repository& repository,
       if (!(has_extra_inputs || has_other_variables) || !mentions(item, {name_of(container_file)}))
         continue;
       container.origin.gaps.push_back(
-          unfollowed_key_gap(repository.documents.place(item), "include", GapKind::patch));
-      container.origin.build =
-          std::make_shared<BuildRecipe>(BuildRecipe{Renderer::compose, {file}});
+          make_unsupported_key_gap(repository.documents.place(item), "include", GapKind::patch));
+      container.origin.build = std::make_shared<KustomizeOrComposeRecipe>(
+          KustomizeOrComposeRecipe{Renderer::compose, {file}});
     }
   }
 }
@@ -524,7 +527,8 @@ std::vector<Container> find_compose_containers(std::span<const std::string> file
         containers.push_back(*std::move(container));
     }
   }
-  for (const std::string& file : files) add_gaps_for_includes(file, repository, containers);
+  for (const std::string& file : files)
+    mark_included_containers_partial(file, repository, containers);
   std::erase_if(containers, [&](const Container& container) {
     const auto& file = container.origin.place.file;
     return extended.contains(file + ':' + container.name) &&

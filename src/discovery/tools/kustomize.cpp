@@ -51,7 +51,7 @@ constexpr std::size_t max_inclusions = 100'000;  // in all builds together
 // every build would parse a shared base again for each overlay.
 constexpr std::size_t roots_per_cache = 64;
 
-void add_gap_to_all(const Gap& gap, std::vector<Object>& objects) {
+void mark_all_objects_partial(const Gap& gap, std::vector<Object>& objects) {
   for (Object& object : objects) object.origin.gaps.push_back(gap);
 }
 
@@ -59,7 +59,7 @@ bool is_path_character(char c) {
   return is_letter_or_digit(c) || std::string_view("./_-").find(c) != std::string_view::npos;
 }
 
-bool is_relevant(const FileFacts& facts) {
+bool may_declare_tempo(const FileFacts& facts) {
   const Declarations& declared = facts.declared;
   const auto is_labelled_as_tempo = [](const auto& config_object) {
     return config_object.tempo_version.has_value();
@@ -106,15 +106,15 @@ class KustomizeBuilder {
       : repository_(repository), documents_(repository.documents) {}
 
   Builds run() {
-    if (std::ranges::any_of(repository_.facts, is_relevant)) find_relevant_files();
+    if (std::ranges::any_of(repository_.facts, may_declare_tempo)) find_files_leading_to_tempo();
     // Flux Kustomizations that deploy their own directory come first. They include themselves, so
     // the next loop would not recognize them as roots.
-    for (const std::string& file : self_deploying_files_) build_root(file);
+    for (const std::string& file : self_deploying_files_) build_as_top_level(file);
     for (const std::string& file : relevant_)
-      if (!includers_.contains(file)) build_root(file);
+      if (!includers_.contains(file)) build_as_top_level(file);
     while (!skipped_.empty())
       build_skipped_kustomization(skipped_.extract(skipped_.begin()).value());
-    for (const std::string& file : relevant_) build_root(file);  // only cycles remain
+    for (const std::string& file : relevant_) build_as_top_level(file);  // only cycles remain
     return std::move(builds_);
   }
 
@@ -142,7 +142,7 @@ class KustomizeBuilder {
       auto directory = normalize_path(std::string(deployer_directory.substr(0, end)) +
                                       (path.starts_with('/') ? "." : "") + path);
       if (!directory.empty() && directory != "/") directory += '/';
-      if (needs_no_kustomization ? !repository_.names.with_prefix(directory).empty()
+      if (needs_no_kustomization ? !repository_.names.files_with_prefix(directory).empty()
                                  : !find_kustomization(directory).empty())
         return directory;
       if (end == deployer_directory.size()) return std::nullopt;
@@ -155,7 +155,7 @@ class KustomizeBuilder {
     if (auto kustomization = find_kustomization(directory); !kustomization.empty())
       return {kustomization};
     std::vector<std::string> files;
-    for (const std::string_view file : repository_.names.with_prefix(directory)) {
+    for (const std::string_view file : repository_.names.files_with_prefix(directory)) {
       if (!is_kustomization(file) && repository_.facts_of(file).file.empty()) continue;
       std::string outermost;
       for (auto parent = directory_of(file); parent.size() > directory.size();
@@ -166,7 +166,7 @@ class KustomizeBuilder {
     return files;
   }
 
-  void add_deployment_edges(const FileFacts& facts) {
+  void record_files_deployed_by_gitops(const FileFacts& facts) {
     for (const auto& [path, is_flux] : facts.deployed_directories) {
       const auto directory = resolve_deployed_directory(facts.file, path, is_flux);
       if (!directory) continue;
@@ -178,7 +178,7 @@ class KustomizeBuilder {
 
   // Records in `includers_` the files that the kustomization includes. Uses a temporary cache,
   // because most kustomizations are unrelated to Tempo and are not needed again.
-  void add_inclusion_edges(const std::string& file) {
+  void record_files_included_by_kustomization(const std::string& file) {
     Documents scratch_documents = documents_.with_empty_cache();
     for (const std::string& path : included_paths(file, scratch_documents)) {
       const auto included = resolve_resource(directory_of(file), path);
@@ -188,13 +188,13 @@ class KustomizeBuilder {
     }
   }
 
-  void find_relevant_files() {
-    for (const std::string_view name : repository_.names.with_prefix(""))
-      if (is_kustomization(name)) add_inclusion_edges(std::string(name));
+  void find_files_leading_to_tempo() {
+    for (const std::string_view name : repository_.names.files_with_prefix(""))
+      if (is_kustomization(name)) record_files_included_by_kustomization(std::string(name));
     std::vector<std::string> todo;
     for (const FileFacts& facts : repository_.facts) {
-      add_deployment_edges(facts);
-      if (is_relevant(facts)) todo.push_back(facts.file);
+      record_files_deployed_by_gitops(facts);
+      if (may_declare_tempo(facts)) todo.push_back(facts.file);
     }
     while (!todo.empty()) {
       const auto [file, is_new] = relevant_.insert(std::move(todo.back()));
@@ -204,7 +204,7 @@ class KustomizeBuilder {
     }
   }
 
-  void build_root(const std::string& file) {
+  void build_as_top_level(const std::string& file) {
     if (!relevant_.contains(file) || builds_.used_files.contains(file) ||
         !roots_.insert(file).second)
       return;
@@ -213,7 +213,7 @@ class KustomizeBuilder {
     std::vector<Object> objects;
     if (!is_kustomization(file)) {
       if (!repository_.facts_of(file).deployed_directories.empty())
-        deploy_all(read_objects(file, documents_));
+        build_all_deployed_directories(read_objects(file, documents_));
       return;
     }
     if (const Value* tree = find_valid_kustomization(file, documents_);
@@ -223,23 +223,23 @@ class KustomizeBuilder {
     finish_build(std::move(objects), {.inputs = {file}});
   }
 
-  void finish_build(std::vector<Object> objects, BuildRecipe recipe) {
+  void finish_build(std::vector<Object> objects, KustomizeOrComposeRecipe recipe) {
     recipe.files = std::exchange(files_, {});
     builds_.used_files.insert(recipe.files.begin(), recipe.files.end());
-    const auto build = std::make_shared<BuildRecipe>(std::move(recipe));
+    const auto build = std::make_shared<KustomizeOrComposeRecipe>(std::move(recipe));
     for (Object& object : objects) {
       object.origin.build = build;
       for (Gap& gap : object.origin.gaps) gap.resolvable_by = Renderer::kustomize;
       for (const Entry& entry : object.generated)
         build->files.insert(repository_.source_file_of(entry));
     }
-    deploy_all(objects);
-    add_build(std::move(objects));
+    build_all_deployed_directories(objects);
+    store_build_declarations(std::move(objects));
   }
 
   // Stores only the objects' declarations, which stay valid after the document cache is cleared.
-  void add_build(std::vector<Object> objects) {
-    if (gap_above_root_) add_gap_to_all(*gap_above_root_, objects);
+  void store_build_declarations(std::vector<Object> objects) {
+    if (gap_above_root_) mark_all_objects_partial(*gap_above_root_, objects);
     Build& build = builds_.results.emplace_back(Build{.root = root_});
     for (const Object& object : objects) {
       add_declarations(object, documents_, build.declared);
@@ -254,7 +254,7 @@ class KustomizeBuilder {
     gap_above_root_ = Gap{.place = {file},
                           .reason = "the kustomizations that include this one are not followed",
                           .kind = GapKind::patch};
-    build_root(file);
+    build_as_top_level(file);
     gap_above_root_.reset();
   }
 
@@ -268,11 +268,11 @@ class KustomizeBuilder {
   // outermost kustomization, because the affected objects were never read.
   void report_incomplete_build(const std::string& reason) {
     if (stopped_roots_.insert(root_.text()).second)
-      builds_.incomplete_build_gaps.push_back(
+      builds_.incomplete_kustomize_builds.push_back(
           {.place = root_, .reason = reason, .kind = GapKind::file});
   }
 
-  void report_limit_reached() {
+  void report_inclusion_limit_reached() {
     report_incomplete_build("is not followed to its end: the limits are " +
                             std::to_string(max_depth) + " levels, and " +
                             std::to_string(max_inclusions) +
@@ -284,11 +284,11 @@ class KustomizeBuilder {
   bool try_enter_kustomization(const std::string& file, std::vector<Object>& objects) {
     const bool is_allowed = try_count_inclusion();
     if (is_allowed && active_.insert(file).second) return true;
-    add_gap_to_all({{file}, "is part of a cycle, or of too many kustomizations", GapKind::patch},
-                   objects);
+    mark_all_objects_partial(
+        {{file}, "is part of a cycle, or of too many kustomizations", GapKind::patch}, objects);
     if (!relevant_.contains(file)) return false;
     if (!is_allowed) {
-      report_limit_reached();
+      report_inclusion_limit_reached();
       skipped_.insert(file);
     } else if (objects.empty()) {
       report_incomplete_build("includes a cycle of kustomizations, which kustomize refuses");
@@ -319,7 +319,8 @@ class KustomizeBuilder {
     if (tree != nullptr)
       apply_kustomization(*tree, file, included_objects);
     else
-      add_gap_to_all({{file}, "is not a valid kustomization", GapKind::patch}, included_objects);
+      mark_all_objects_partial({{file}, "is not a valid kustomization", GapKind::patch},
+                               included_objects);
     append(objects, included_objects);
     active_.erase(file);
   }
@@ -332,19 +333,22 @@ class KustomizeBuilder {
                          .origin = {{file}},
                          .kind = std::string(helm_charts_kind)});
     apply_generators(tree, documents_, objects);
-    apply_options({file}, directory_of(file), known_kustomization_keys, objects);
+    apply_components_and_transformers({file}, directory_of(file), known_kustomization_keys,
+                                      objects);
   }
 
   // Applies the components and transformers at `address`. A key that is not in `known_keys` has an
   // unknown effect, so it is recorded as a `Gap` on every object. Also returns those gaps.
-  std::vector<Gap> apply_options(const Address& address, std::string_view directory,
-                                 std::string_view known_keys, std::vector<Object>& objects) {
+  std::vector<Gap> apply_components_and_transformers(const Address& address,
+                                                     std::string_view directory,
+                                                     std::string_view known_keys,
+                                                     std::vector<Object>& objects) {
     const Value* options = documents_.find(address);
     if (options == nullptr) return {};
     for (const Value& item : items_at(*options, "components")) {
       const auto component = resolve_resource(directory, text_at(item, ""));
       if (component.empty())
-        add_gap_to_all(
+        mark_all_objects_partial(
             {documents_.place(item), "this component is not among the files", GapKind::patch},
             objects);
       else
@@ -352,19 +356,19 @@ class KustomizeBuilder {
     }
     apply_transformers(address, repository_, objects, files_);
     std::vector<Gap> gaps;
-    add_gaps_for_unknown_keys(*options, known_keys, documents_, gaps);
-    for (const Gap& gap : gaps) add_gap_to_all(gap, objects);
+    report_unsupported_keys(*options, known_keys, documents_, gaps);
+    for (const Gap& gap : gaps) mark_all_objects_partial(gap, objects);
     return gaps;
   }
 
-  void deploy_all(const std::vector<Object>& objects) {
+  void build_all_deployed_directories(const std::vector<Object>& objects) {
     for (const Object& object : objects)
       for (const DeployedDirectory& deployment : find_deployed_directories(object))
-        deploy(deployment, object, objects);
+        build_deployed_directory(deployment, object, objects);
   }
 
-  void deploy(const DeployedDirectory& deployment, const Object& deployer,
-              const std::vector<Object>& siblings) {
+  void build_deployed_directory(const DeployedDirectory& deployment, const Object& deployer,
+                                const std::vector<Object>& siblings) {
     const auto directory =
         resolve_deployed_directory(deployer.origin.place.file, deployment.path, deployment.is_flux);
     if (!directory) return;
@@ -372,13 +376,14 @@ class KustomizeBuilder {
     const bool leads_to_tempo =
         std::ranges::any_of(files, [&](auto& file) { return relevant_.contains(file); });
     if (!leads_to_tempo || active_.contains(*directory)) return;
-    if (!try_count_inclusion()) return report_limit_reached();
+    if (!try_count_inclusion()) return report_inclusion_limit_reached();
     active_.insert(*directory);
     std::vector<Object> objects;
     for (const std::string& file : files) include(file, objects);
-    auto gaps = apply_options(deployment.options, *directory, known_deployer_keys, objects);
+    auto gaps = apply_components_and_transformers(deployment.options, *directory,
+                                                  known_deployer_keys, objects);
     append(gaps, deployer.origin.gaps);
-    for (const Gap& gap : deployer.origin.gaps) add_gap_to_all(gap, objects);
+    for (const Gap& gap : deployer.origin.gaps) mark_all_objects_partial(gap, objects);
     const auto variables = read_post_build_variables(deployer, siblings, root_, repository_);
     for (Object& object : objects)
       object.origin.variables =

@@ -26,7 +26,7 @@ struct Builds {
   std::vector<Build> results;
   std::set<std::string> used_files;  // the resource and patch files of all builds
   std::vector<Gap>
-      incomplete_build_gaps;  // builds that stopped before reaching a release or container
+      incomplete_kustomize_builds;  // builds that stopped before reaching a release or container
 };
 
 // Builds each top-level kustomization that leads to a release or a container. Invalidates all

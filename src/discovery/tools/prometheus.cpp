@@ -45,19 +45,19 @@ constexpr auto prometheus_charts = std::to_array<PrometheusChart>({
 
 // Returns whether any key or value mentions the remote-write receiver, except for a key that is set
 // to false.
-bool may_enable_receiver(const Value& value) {
+bool may_enable_remote_write_receiver(const Value& value) {
   if (has_any_word(text_at(value, ""), {receiver_feature, "RemoteWriteReceiver"})) return true;
-  return std::ranges::any_of(value.items, may_enable_receiver) ||
+  return std::ranges::any_of(value.items, may_enable_remote_write_receiver) ||
          std::ranges::any_of(value.members, [](const Member& member) {
            if (!has_any_word(member.key, {receiver_feature, "RemoteWriteReceiver"}))
-             return may_enable_receiver(member.value);
+             return may_enable_remote_write_receiver(member.value);
            return text_at(member.value, "") != "false";
          });
 }
 
 // Returns whether the URL paths may have a prefix. Without a route prefix, Prometheus uses the path
 // of its external URL as the prefix.
-bool may_have_prefix(const Value& value) {
+bool may_set_url_path_prefix(const Value& value) {
   return mentions(value, {"route-prefix", "external-url", "routePrefix", "prefixURL", "baseURL"});
 }
 
@@ -68,13 +68,14 @@ bool is_prometheus_image(std::string_view image) {
 
 // Determines from a Prometheus container's arguments whether its receiver is enabled. `arguments`
 // is a list, a string or null. A variable in place of an argument could be any flag.
-WriteReceiver read_write_receiver(const std::string& image, const Value* arguments) {
+RemoteWriteReceiver read_remote_write_receiver_flags(const std::string& image,
+                                                     const Value* arguments) {
   const auto add_flag = "add " + std::string(receiver_flag);
   if (arguments == nullptr)
     return {add_flag + " and --config.file=/etc/prometheus/prometheus.yml to its arguments"};
   std::string line = ' ' + text_at(*arguments, "");
   for (const Value& item : arguments->items) line += ' ' + text_at(item, "");
-  WriteReceiver receiver{.has_prefix = may_have_prefix(*arguments)};
+  RemoteWriteReceiver receiver{.has_prefix = may_set_url_path_prefix(*arguments)};
   if (has_any_word(line, {" $", " {{", "feature=$"})) return {.has_prefix = true};
   if (has_any_word(line, {receiver_flag})) return receiver;
   const auto tag = image.substr(image_name(image).size());
@@ -98,7 +99,7 @@ std::set<std::string> read_label_pairs(const Value& value, std::string_view path
 
 // Encodes a port as a pseudo-label, so that a Service can match ports the way it matches labels. It
 // cannot collide with a real label, because label keys contain no spaces.
-std::string port_label(std::string_view name_or_number) {
+std::string encode_port_as_label(std::string_view name_or_number) {
   return "port " + std::string(name_or_number);
 }
 
@@ -114,16 +115,17 @@ class PrometheusReader {
   void read() {
     if (!is_object(document_) && !members_at(document_, "services").empty()) {
       for (const Member& service : members_at(document_, "services"))
-        if (!read_compose(service) && may_enable_receiver(service.value))
+        if (!try_read_compose_service(service) && may_enable_remote_write_receiver(service.value))
           add_reference(AddressUse::receiver_flag);
       return;
     }
     const auto kind = text_at(document_, "kind");
     if (kind == "Service") return read_service();
     if (kind == "CustomResourceDefinition") return;
-    const bool is_read =
-        kind == "Prometheus" ? read_operator_prometheus() : read_pod() || read_release();
-    if (!is_read && may_enable_receiver(document_)) add_reference(AddressUse::receiver_flag);
+    const bool is_read = kind == "Prometheus" ? read_operator_prometheus()
+                                              : try_read_prometheus_workload() || read_release();
+    if (!is_read && may_enable_remote_write_receiver(document_))
+      add_reference(AddressUse::receiver_flag);
   }
 
  private:
@@ -143,14 +145,14 @@ class PrometheusReader {
     service.port = port;
   }
 
-  bool read_compose(const Member& service) {
+  bool try_read_compose_service(const Member& service) {
     const auto image = text_at(service.value, "image");
     if (!is_prometheus_image(image) ||
         has_any_path(service.value, {"entrypoint", "extends", "build"}))
       return false;
     const std::set labels = {"service " + service.key};
     add_reference(AddressUse::prometheus, labels).receiver =
-        read_write_receiver(image, find_member(service.value, "command"));
+        read_remote_write_receiver_flags(image, find_member(service.value, "command"));
     for (const auto& name :
          std::set{service.key, text_at_or(service.value, "container_name", service.key)})
       add_service_reference(name, 0, labels);
@@ -163,7 +165,7 @@ class PrometheusReader {
     for (const Value& port : items_at(document_, "spec.ports")) {
       const auto number = text_at(port, "port");
       auto labels = selector;
-      labels.insert(port_label(text_at_or(port, "targetPort", number)));
+      labels.insert(encode_port_as_label(text_at_or(port, "targetPort", number)));
       if (const auto port_number = parse_index(number))
         add_service_reference(text_at(document_, "metadata.name"),
                               static_cast<std::int64_t>(*port_number), labels);
@@ -172,7 +174,7 @@ class PrometheusReader {
 
   // Reads a workload that runs Prometheus, and returns whether it is one. Skips a container whose
   // `command` is not the Prometheus binary, because that may be a script.
-  bool read_pod() {
+  bool try_read_prometheus_workload() {
     const Value* pod = find_path(document_, "spec.template");
     if (pod == nullptr) pod = &document_;
     auto labels = read_label_pairs(*pod, "metadata.labels");
@@ -181,22 +183,22 @@ class PrometheusReader {
       const auto command = items_at(container, "command");
       if (labels.empty() || !is_prometheus_image(image) || command.size() > 1) continue;
       if (!command.empty() && !text_at(command.front(), "").ends_with("prometheus")) continue;
-      labels.insert(port_label(std::to_string(prometheus_port)));
+      labels.insert(encode_port_as_label(std::to_string(prometheus_port)));
       for (const Value& port : items_at(container, "ports"))
-        labels.insert(
-            {port_label(text_at(port, "name")), port_label(text_at(port, "containerPort"))});
+        labels.insert({encode_port_as_label(text_at(port, "name")),
+                       encode_port_as_label(text_at(port, "containerPort"))});
       add_reference(AddressUse::prometheus, labels).receiver =
-          read_write_receiver(image, find_member(container, "args"));
+          read_remote_write_receiver_flags(image, find_member(container, "args"));
       return true;
     }
     return false;
   }
 
-  void add_managed_server(const Value& settings, std::set<std::string> labels,
-                          std::string_view hint) {
+  void add_operator_or_chart_prometheus(const Value& settings, std::set<std::string> labels,
+                                        std::string_view hint) {
     add_reference(AddressUse::prometheus, std::move(labels)).receiver = {
-        .how_to_enable = std::string(may_enable_receiver(settings) ? "" : hint),
-        .has_prefix = may_have_prefix(settings)};
+        .how_to_enable = std::string(may_enable_remote_write_receiver(settings) ? "" : hint),
+        .has_prefix = may_set_url_path_prefix(settings)};
   }
 
   // Reads a Prometheus resource of prometheus-operator, which creates the Service
@@ -204,13 +206,13 @@ class PrometheusReader {
   bool read_operator_prometheus() {
     const auto name = text_at(document_, "metadata.name");
     const std::set<std::string> common_labels = {"app.kubernetes.io/name=prometheus",
-                                                 port_label("web")};
+                                                 encode_port_as_label("web")};
     auto labels = common_labels;
     labels.insert({"prometheus=" + name, "operator.prometheus.io/name=" + name,
-                   port_label(std::to_string(prometheus_port))});
+                   encode_port_as_label(std::to_string(prometheus_port))});
     labels.merge(read_label_pairs(document_, "spec.podMetadata.labels"));
-    add_managed_server(document_, labels,
-                       "set 'spec.enableRemoteWriteReceiver' to true in its resource");
+    add_operator_or_chart_prometheus(
+        document_, labels, "set 'spec.enableRemoteWriteReceiver' to true in its resource");
     add_service_reference("prometheus-operated", prometheus_port, common_labels);
     return true;
   }
@@ -235,7 +237,7 @@ class PrometheusReader {
         text_at_or(document_, "spec.source.helm.valuesObject.fullnameOverride", full_name));
     full_name = full_name.substr(0, chart->max_full_name_bytes);
     if (full_name.ends_with('-')) full_name.pop_back();
-    add_managed_server(document_, labels, chart->hint);
+    add_operator_or_chart_prometheus(document_, labels, chart->hint);
     add_service_reference(full_name + std::string(chart->suffix), chart->port, labels);
     if (chart->port == prometheus_port)
       add_service_reference("prometheus-operated", prometheus_port, labels);

@@ -27,10 +27,10 @@
 namespace tempo_admission::discovery {
 namespace {
 
-using By = LayerReference::By;
+using By = ValuesLayerReference::By;
 
 // Like find_path(), but returns null for an empty path, which marks an unused field of a schema.
-const Value* find_schema_path(const Value& mapping, std::string_view path) {
+const Value* find_optional_path(const Value& mapping, std::string_view path) {
   return path.empty() ? nullptr : find_path(mapping, path);
 }
 
@@ -43,7 +43,7 @@ const ReleaseSchema* find_release_schema(const Value& mapping, std::string_view 
   if (parent == "HelmChartConfig") parent = "HelmChart";
   const auto found = std::ranges::find_if(release_schemas, [&](const ReleaseSchema& schema) {
     const auto has_key = [&](std::string_view key) {
-      return find_schema_path(mapping, key) != nullptr;
+      return find_optional_path(mapping, key) != nullptr;
     };
     return (!parent.empty() && schema.parent == parent) ||
            std::ranges::any_of(schema.identifying_keys, has_key);
@@ -54,12 +54,12 @@ const ReleaseSchema* find_release_schema(const Value& mapping, std::string_view 
 std::string list_known_keys(const ReleaseSchema& schema) {
   std::string keys = joined(
       std::array{schema.harmless_keys, schema.chart, schema.version, schema.repository}, " ");
-  for (const LayerKey& key : schema.layers) (keys += ' ') += key.path;
+  for (const ValuesLayerKey& key : schema.layers) (keys += ' ') += key.path;
   return keys;
 }
 
-LayerReference file_reference(std::string name, KeyContent key_content) {
-  if (key_content != KeyContent::chart_files) return {By::file, std::move(name)};
+ValuesLayerReference make_values_file_reference(std::string name, ValuesSourceKind key_content) {
+  if (key_content != ValuesSourceKind::chart_files) return {By::file, std::move(name)};
   if (name.starts_with('$')) return {By::repository_file, name.substr(name.find('/') + 1)};
   const bool is_default_values_file = name == "values.yaml";
   return {name.starts_with('/') ? By::repository_file : By::chart_file,
@@ -70,7 +70,7 @@ LayerReference file_reference(std::string name, KeyContent key_content) {
 
 // Builds the layer for an item of Flux's `valuesFrom`. With `targetPath`, Flux sets a single value
 // as --set does.
-LayerReference object_reference(const Value& item) {
+ValuesLayerReference parse_values_from_item(const Value& item) {
   return {.by = By::entry,
           .name = text_at(item, "kind") + '/' + text_at(item, "name") + '/' +
                   text_at_or(item, "valuesKey", "values.yaml"),
@@ -79,17 +79,17 @@ LayerReference object_reference(const Value& item) {
                     .typing = Layer::Typing::infer_unless_quoted}};
 }
 
-Layer::Typing typing_of(const Value& value, KeyContent key_content) {
+Layer::Typing helm_parameter_typing_of(const Value& value, ValuesSourceKind key_content) {
   const bool is_text = std::holds_alternative<std::string>(value.scalar) &&
                        !is_listed(text_at(value, ""), "true false null");
-  const bool is_string =
-      key_content == KeyContent::strings || (key_content == KeyContent::typed && is_text);
+  const bool is_string = key_content == ValuesSourceKind::strings ||
+                         (key_content == ValuesSourceKind::typed && is_text);
   return is_string ? Layer::Typing::string : Layer::Typing::infer;
 }
 
-class ReferenceReader {
+class HelmReleaseFinder {
  public:
-  ReferenceReader(const Object& object, Documents& documents, Declarations& declared)
+  HelmReleaseFinder(const Object& object, Documents& documents, Declarations& declared)
       : object_(object),
         documents_(documents),
         declared_(declared),
@@ -193,24 +193,24 @@ class ReferenceReader {
 
   void add_all_layers(const Value& mapping, const ReleaseSchema& schema,
                       ReleaseReference& release) {
-    for (const LayerKey& key : schema.layers) {
-      const Value* value = find_schema_path(mapping, key.path);
-      if (value == nullptr || find_schema_path(mapping, key.superseded_by) != nullptr) continue;
+    for (const ValuesLayerKey& key : schema.layers) {
+      const Value* value = find_optional_path(mapping, key.path);
+      if (value == nullptr || find_optional_path(mapping, key.superseded_by) != nullptr) continue;
       Address address = current_address_;
       for (const auto step : names_in_path(key.path)) address.steps.push_back({std::string(step)});
       add_layers(*value, key.key_content, address, release);
     }
-    for (LayerReference& reference : release.layers)
+    for (ValuesLayerReference& reference : release.layers)
       reference.layer.variables = variables_for_layer(reference, schema.substitution);
   }
 
   // Records each unknown key of the release as a reason why it is only partly known. In an
   // ApplicationSet's list element, unknown keys are just inputs for the template. They are
   // therefore reported once, with the most severe `GapKind` among them.
-  void add_unknown_key_gaps(const Value& mapping, const ReleaseSchema& schema,
-                            Origin& origin) const {
+  void report_unsupported_release_keys(const Value& mapping, const ReleaseSchema& schema,
+                                       Origin& origin) const {
     std::vector<Gap> gaps;
-    add_gaps_for_unknown_keys(mapping, list_known_keys(schema), documents_, gaps);
+    report_unsupported_keys(mapping, list_known_keys(schema), documents_, gaps);
     const auto& steps = current_address_.steps;
     const bool is_application_set_element = object_.kind == "ApplicationSet" && steps.size() > 1 &&
                                             steps[steps.size() - 2].key == "elements";
@@ -235,11 +235,11 @@ class ReferenceReader {
         expanded_text_at(*object_.tree, object_.is_application_set_element
                                             ? "spec.template.spec.destination.namespace"
                                             : "spec.destination.namespace");
-    add_unknown_key_gaps(mapping, schema, release.origin);
+    report_unsupported_release_keys(mapping, schema, release.origin);
     for (const auto& [path, word] : schema.outer_settings)
-      if (const Value* setting = find_schema_path(*object_.tree, path);
+      if (const Value* setting = find_optional_path(*object_.tree, path);
           setting && mentions(*setting, {word}))
-        release.origin.gaps.push_back(unfollowed_key_gap(documents_.place(*setting), path));
+        release.origin.gaps.push_back(make_unsupported_key_gap(documents_.place(*setting), path));
     if (schema.tool == Tool::umbrella_chart) {
       release.subchart = text_at_or(mapping, "alias", release.name);
       release.condition = text_at(mapping, "condition");
@@ -252,7 +252,7 @@ class ReferenceReader {
   }
 
   [[nodiscard]] std::shared_ptr<const Variables> variables_for_layer(
-      const LayerReference& layer, Substitution substitution) const {
+      const ValuesLayerReference& layer, Substitution substitution) const {
     const bool is_inline = layer.by == By::content;
     Variables variables;
     if (substitution == Substitution::references) variables.template_markers.emplace_back("ref+");
@@ -270,9 +270,12 @@ class ReferenceReader {
   // Builds the layer for a --set parameter. The layer normally refers to the value by `address`. If
   // the value was filled in from an ApplicationSet's element, the file has only the template there,
   // so the layer stores the text.
-  [[nodiscard]] Layer parameter_layer(const Value& value, KeyContent key_content,
-                                      const Address& address, const std::string& name) const {
-    Layer layer{.address = address, .parameter = name, .typing = typing_of(value, key_content)};
+  [[nodiscard]] Layer make_set_parameter_layer(const Value& value, ValuesSourceKind key_content,
+                                               const Address& address,
+                                               const std::string& name) const {
+    Layer layer{.address = address,
+                .parameter = name,
+                .typing = helm_parameter_typing_of(value, key_content)};
     if (!object_.is_application_set_element || value.source) return layer;
     layer.address = {object_.origin.place.file};
     layer.text = text_at(value, "");
@@ -280,46 +283,47 @@ class ReferenceReader {
     return layer;
   }
 
-  void add_parameters(const Value& value, KeyContent key_content, const Address& address,
+  void add_parameters(const Value& value, ValuesSourceKind key_content, const Address& address,
                       const std::string& name, ReleaseReference& release) {
     if (!name.empty() && value.kind != NodeKind::mapping)
       return release.layers.push_back(
-          {.layer = parameter_layer(value, key_content, address, name)});
+          {.layer = make_set_parameter_layer(value, key_content, address, name)});
     for (const Member& member : value.members)
       add_parameters(member.value, key_content, address.child(member.key),
                      name.empty() ? member.key : name + '.' + member.key, release);
     for (std::size_t i = 0; i < value.items.size(); ++i) {
       const Value& item = value.items[i];
       std::vector<Gap> gaps;
-      add_gaps_for_unknown_keys(item, "name value forceString", documents_, gaps);
+      report_unsupported_keys(item, "name value forceString", documents_, gaps);
       for (Gap& gap : gaps) gap.only_value = value_path_of_parameter(text_at(item, "name"));
       append(release.origin.gaps, gaps);
       const Value* item_value = find_member(item, "value");
       if (item_value == nullptr || text_at(item, "name").empty()) continue;
       add_parameters(
-          *item_value, text_at(item, "forceString") == "true" ? KeyContent::strings : key_content,
+          *item_value,
+          text_at(item, "forceString") == "true" ? ValuesSourceKind::strings : key_content,
           address.child(std::to_string(i)).child("value"), text_at(item, "name"), release);
     }
   }
 
-  void add_layers(const Value& value, KeyContent key_content, const Address& address,
+  void add_layers(const Value& value, ValuesSourceKind key_content, const Address& address,
                   ReleaseReference& release) {
-    if (key_content >= KeyContent::parameters)
+    if (key_content >= ValuesSourceKind::parameters)
       return add_parameters(value, key_content, address, {}, release);
     for (std::size_t i = 0; i < value.items.size(); ++i) {
       const Value& item = value.items[i];
-      if (key_content == KeyContent::objects)
-        release.layers.push_back(object_reference(item));
+      if (key_content == ValuesSourceKind::objects)
+        release.layers.push_back(parse_values_from_item(item));
       else if (const auto name = text_at(item, ""); !name.empty() && name.find('\n') == name.npos)
-        release.layers.push_back(file_reference(name, key_content));
+        release.layers.push_back(make_values_file_reference(name, key_content));
       else
         add_layers(item, key_content, address.child(std::to_string(i)), release);
     }
     if (value.kind == NodeKind::sequence || is_null(value)) return;
-    if (key_content > KeyContent::patch)
-      return release.layers.push_back(file_reference(text_at(value, ""), key_content));
+    if (key_content > ValuesSourceKind::patch)
+      return release.layers.push_back(make_values_file_reference(text_at(value, ""), key_content));
     release.layers.push_back(
-        {.layer = {.address = address, .is_patch = key_content == KeyContent::patch}});
+        {.layer = {.address = address, .is_patch = key_content == ValuesSourceKind::patch}});
     if (contains_tempo_values(value, Packing::none, documents_)) release.has_tempo_values = true;
   }
 
@@ -379,11 +383,12 @@ void set_chart_name(const std::string& name, ReleaseReference& release) {
     release.directory.clear();
 }
 
-void add_references(const Object& object, Documents& documents, Declarations& declared) {
+void add_releases_and_chart_sources(const Object& object, Documents& documents,
+                                    Declarations& declared) {
   const std::vector<Object> applications = expand_application_set(object, documents);
-  if (applications.empty()) ReferenceReader(object, documents, declared).read();
+  if (applications.empty()) HelmReleaseFinder(object, documents, declared).read();
   for (const Object& application : applications)
-    ReferenceReader(application, documents, declared).read();
+    HelmReleaseFinder(application, documents, declared).read();
 }
 
 }  // namespace tempo_admission::discovery

@@ -54,7 +54,7 @@ void set_entry_location(const Object& object, std::string_view section, const Me
     entry.tempo_file.labels.emplace(label.key, text_at(label.value, ""));
 }
 
-Layer::Holder secret_holder(bool is_packed) {
+Layer::Holder holder_for_secret_encoding(bool is_packed) {
   return is_packed ? Layer::Holder::packed_secret : Layer::Holder::secret;
 }
 
@@ -64,7 +64,7 @@ Entry read_entry(const Object& object, std::string_view section, const Member& m
   const bool is_packed = section == (is_secret ? "data" : "binaryData");
   Entry entry{.key = member.key, .place = documents.place(member)};
   set_entry_location(object, section, member, entry);
-  if (is_secret) entry.layer.holder = secret_holder(is_packed);
+  if (is_secret) entry.layer.holder = holder_for_secret_encoding(is_packed);
   const std::string_view raw_text = member.value.source ? member.value.source.text() : "";
   const std::string unpacked = is_packed ? decode_base64(raw_text).value_or("") : "";
   const std::string_view text = is_packed ? unpacked : raw_text;
@@ -79,8 +79,8 @@ Entry read_entry(const Object& object, std::string_view section, const Member& m
 }
 
 // Adds the entries from the object's manifests that a later patch replaces or removes.
-void add_replaced_entries(const Object& object, const std::string& section, Documents& documents,
-                          ConfigObject& config_object) {
+void add_entries_replaced_by_patches(const Object& object, const std::string& section,
+                                     Documents& documents, ConfigObject& config_object) {
   const Value* data = find_member(*object.tree, section);
   for (const Object::Manifest& manifest : object.manifests) {
     if (manifest.tree == object.tree) continue;
@@ -145,7 +145,7 @@ ConfigObject read_config_object(const Object& object, Documents& documents) {
   for (const char* section : {"stringData", "data", "binaryData"}) {
     for (const Member& member : members_at(*object.tree, section))
       config_object.entries.push_back(read_entry(object, section, member, documents));
-    add_replaced_entries(object, section, documents, config_object);
+    add_entries_replaced_by_patches(object, section, documents, config_object);
   }
   std::set<std::string_view> keys;
   for (Entry& entry : config_object.entries)
@@ -199,8 +199,8 @@ std::vector<GeneratedObject> read_generators(const Value& kustomization, Documen
         for (const Member& label : labels) object.labels[label.key] = text_at(label.value, "");
       for (Entry& entry : object.generated)
         entry.layer.holder = is_secret ? Layer::Holder::secret : Layer::Holder::plain;
-      add_gaps_for_unknown_keys(generator, "name namespace files literals behavior options type",
-                                documents, object.origin.gaps);
+      report_unsupported_keys(generator, "name namespace files literals behavior options type",
+                              documents, object.origin.gaps);
       generated_objects.push_back({std::move(object), text_at(generator, "behavior")});
     }
   }

@@ -92,7 +92,7 @@ std::set<std::string> find_release_templates(const Repository& repository) {
     const Value& values = scratch_documents.root_value_of(facts.file);
     if (!contains_tempo_chart_name(values)) continue;
     for (const std::string_view name :
-         repository.names.with_prefix(std::string(*chart) + "templates/")) {
+         repository.names.files_with_prefix(std::string(*chart) + "templates/")) {
       const std::string file(name);
       if (may_render_tempo_release(scratch_documents.text(file).value_or(""), values))
         templates.insert(file);

@@ -40,7 +40,7 @@ constexpr int max_references = 8;  // the longest chain of local values that is 
 // All Terraform files, and the variable values that tfvars files and module calls assign.
 struct TerraformFiles {
   explicit TerraformFiles(Repository& repository) {
-    for (const std::string_view name : repository.names.with_prefix("")) {
+    for (const std::string_view name : repository.names.files_with_prefix("")) {
       if (!name.ends_with(".tf") && !name.ends_with(".tfvars")) continue;
       const auto text = repository.documents.text(std::string(name)).value_or("");
       for (const Hcl& block : files[directory_of(name)][name] = read_hcl(text).items) {
@@ -53,7 +53,8 @@ struct TerraformFiles {
 
   // Returns whether `value` is certainly the variable's value: no tfvars file or module call
   // assigns a different one to that name.
-  [[nodiscard]] bool is_only_value(const std::string& name, const Hcl& value) const {
+  [[nodiscard]] bool has_no_conflicting_assignment(const std::string& name,
+                                                   const Hcl& value) const {
     const auto [first, end] = assignments.equal_range(name);
     return std::all_of(first, end, [&](const auto& assignment) {
       return assignment.second->items.empty() && assignment.second->text == value.text;
@@ -75,7 +76,7 @@ class Module {
         for (const Hcl& value : blocks) add_tfvars_value(value, terraform_files);
     variables_->defined = {{"path.module", "."}, {"path.root", "."}};
     for (int round = 0; round < 2; ++round)
-      for (const auto& [name, value] : values_) define(name, *value, *variables_);
+      for (const auto& [name, value] : values_) define_variable_if_known(name, *value, *variables_);
   }
 
   [[nodiscard]] const std::shared_ptr<Variables>& variables() const { return variables_; }
@@ -101,7 +102,8 @@ class Module {
     return expand(to_template_string(value), *variables_).text;
   }
 
-  void define(const std::string& name, const Hcl& value, Variables& target) const {
+  void define_variable_if_known(const std::string& name, const Hcl& value,
+                                Variables& target) const {
     auto [text, unknown] = expand(to_template_string(&value), *variables_);
     if (unknown.empty()) target.defined[name] = std::move(text);
   }
@@ -137,7 +139,7 @@ class Module {
       if (item.key == "sensitive" && item.text != "false") sensitive_.insert(name);
       if (block.key == "locals") add_value("local." + item.key, item);
       if (block.key.starts_with("variable.") && item.key == "default" &&
-          terraform_files.is_only_value(name, item))
+          terraform_files.has_no_conflicting_assignment(name, item))
         add_value("var." + name, item);
     }
   }
@@ -145,7 +147,8 @@ class Module {
   // Adds a value from a tfvars file that Terraform loads automatically. A sensitive value stays
   // unknown, so that no finding reveals it.
   void add_tfvars_value(const Hcl& value, const TerraformFiles& terraform_files) {
-    if (terraform_files.is_only_value(value.key, value) && !sensitive_.contains(value.key))
+    if (terraform_files.has_no_conflicting_assignment(value.key, value) &&
+        !sensitive_.contains(value.key))
       add_value("var." + value.key, value);
   }
 
@@ -224,12 +227,12 @@ class HelmResource {
   }
 
   void add_file(const Hcl& call) {
-    LayerReference file{LayerReference::By::any_file,
-                        module_.to_expanded_string(call.items.data())};
+    ValuesLayerReference file{ValuesLayerReference::By::any_file,
+                              module_.to_expanded_string(call.items.data())};
     if (call.text == "templatefile") {
       Variables template_variables{.has_braces = true};
       for (const Hcl& item : module_.resolve_reference(call.items.back()).items)
-        module_.define(item.key, item, template_variables);
+        module_.define_variable_if_known(item.key, item, template_variables);
       file.layer.variables = std::make_shared<const Variables>(std::move(template_variables));
     }
     release_.layers.push_back(std::move(file));
@@ -251,8 +254,8 @@ class HelmResource {
 
   void add_gap(std::uint32_t line, const std::string& key) {
     release_.origin.gaps.push_back(
-        unfollowed_key_gap({release_.origin.place.file, line}, key,
-                           key == "postrender" ? GapKind::patch : GapKind::values));
+        make_unsupported_key_gap({release_.origin.place.file, line}, key,
+                                 key == "postrender" ? GapKind::patch : GapKind::values));
   }
 
   const Module& module_;

@@ -12,7 +12,7 @@
 namespace tempo_admission::discovery {
 
 // The kind of content under a key of a release.
-enum class KeyContent : std::uint8_t {
+enum class ValuesSourceKind : std::uint8_t {
   values,       // a mapping, YAML in a string, or a list of mappings and file names
   patch,        // a mapping in which a null removes a key from earlier layers
   files,        // a file name, or a list of them
@@ -32,9 +32,9 @@ enum class Substitution : std::uint8_t {
   environment  // "$NAME" in parameters
 };
 
-struct LayerKey {
+struct ValuesLayerKey {
   std::string_view path = {};
-  KeyContent key_content = KeyContent::values;
+  ValuesSourceKind key_content = ValuesSourceKind::values;
   std::string_view superseded_by = {};  // if this key is present, the tool ignores `path`
 };
 
@@ -50,8 +50,8 @@ struct ReleaseSchema {
   std::string_view chart;
   std::string_view version;
   std::string_view repository;
-  std::array<LayerKey, 4> layers = {};  // later layers override earlier ones
-  // Other keys that cannot change the values, in the format of add_gaps_for_unknown_keys().
+  std::array<ValuesLayerKey, 4> layers = {};  // later layers override earlier ones
+  // Other keys that cannot change the values, in the format of report_unsupported_keys().
   std::string_view harmless_keys = {};
   Substitution substitution = Substitution::nothing;
   // Settings outside the release's mapping that may change the release, as pairs of a path from the
@@ -64,20 +64,20 @@ inline constexpr auto release_schemas = std::to_array<ReleaseSchema>({
     // argo-cd: docs/user-guide/helm.md, util/helm/cmd.go, reposerver/repository/repository.go
     {Tool::argo_cd, "", {"repoURL", "targetRevision", "helm.valuesObject", "helm.parameters"},
      "chart", "targetRevision", "repoURL",
-     {{{"helm.valueFiles", KeyContent::chart_files}, {"helm.values", KeyContent::values, "helm.valuesObject"},
-       {"helm.valuesObject"}, {"helm.parameters", KeyContent::parameters}}},
+     {{{"helm.valueFiles", ValuesSourceKind::chart_files}, {"helm.values", ValuesSourceKind::values, "helm.valuesObject"},
+       {"helm.valuesObject"}, {"helm.parameters", ValuesSourceKind::parameters}}},
      "path ref name directory helm.releaseName helm.ignoreMissingValueFiles helm.passCredentials "
      "helm.skipCrds helm.skipSchemaValidation helm.skipTests helm.version helm.namespace "
      "helm.kubeVersion helm.apiVersions",
      Substitution::environment, {{{"spec.templatePatch", "helm"}}}},
     // Flux v1, Crossplane
     {Tool::helm, "", {"chart.name"}, "chart.name", "chart.version", "chart.repository",
-     {{{"values"}, {"set", KeyContent::parameters}}},
+     {{{"values"}, {"set", ValuesSourceKind::parameters}}},
      "chart.url chart.pullSecretRef namespace releaseName targetNamespace wait waitTimeout timeout "
      "skipCreateNamespace skipCRDs helmVersion rollback test"},
     // helm-controller: docs/spec/v2/helmreleases.md; fluxcd/pkg: chartutil/values.go
     {Tool::flux, "HelmRelease", {"chart.spec", "chartRef"}, "chart.spec.chart", "chart.spec.version", "",
-     {{{"valuesFrom", KeyContent::objects}, {"values"}}},
+     {{{"valuesFrom", ValuesSourceKind::objects}, {"values"}}},
      "chart.metadata chart.spec.sourceRef chart.spec.interval chart.spec.reconcileStrategy "
      "chart.spec.verify chartRef interval timeout releaseName targetNamespace storageNamespace "
      "dependsOn install upgrade rollback uninstall test driftDetection maxHistory suspend "
@@ -85,14 +85,14 @@ inline constexpr auto release_schemas = std::to_array<ReleaseSchema>({
      Substitution::nothing, {{{"spec.upgrade", "preserveValues"}}}},
     // k3s-io/helm-controller: pkg/controllers/chart/chart.go
     {Tool::k3s, "HelmChart", {"valuesContent"}, "chart", "version", "repo",
-     {{{"valuesContent"}, {"values"}, {"set", KeyContent::typed}}},
+     {{{"valuesContent"}, {"values"}, {"set", ValuesSourceKind::typed}}},
      "targetNamespace createNamespace helmVersion bootstrap jobImage backOffLimit timeout repoCA "
      "failurePolicy repoCAConfigMap authSecret authPassCredentials dockerRegistrySecret plainHTTP "
      "insecureSkipTLSVerify podSecurityContext securityContext takeOwnership"},
     // kustomize: api/types/helmchartargs.go
     {Tool::kustomize, "helmCharts", {"valuesInline"}, "name", "version", "repo",
-     {{{"valuesFile", KeyContent::files}, {"valuesInline", KeyContent::patch},
-       {"additionalValuesFiles", KeyContent::files}}},
+     {{{"valuesFile", ValuesSourceKind::files}, {"valuesInline", ValuesSourceKind::patch},
+       {"additionalValuesFiles", ValuesSourceKind::files}}},
      "releaseName namespace valuesMerge=override includeCRDs skipHooks skipTests apiVersions "
      "kubeVersion nameTemplate debug devel"},
     // Helm: docs/topics/charts.md
@@ -100,27 +100,27 @@ inline constexpr auto release_schemas = std::to_array<ReleaseSchema>({
      "alias condition enabled import-values"},
     // skaffold: pkg/skaffold/helm/args.go
     {Tool::skaffold, "", {"remoteChart", "chartPath"}, "remoteChart", "version", "repo",
-     {{{"valuesFiles", KeyContent::files}, {"overrides"}, {"setValues", KeyContent::parameters}}},
+     {{{"valuesFiles", ValuesSourceKind::files}, {"overrides"}, {"setValues", ValuesSourceKind::parameters}}},
      "name chartPath namespace createNamespace wait recreatePods skipBuildDependencies skipTests "
      "useHelmSecrets upgradeOnChange dependsOn",
      Substitution::nothing, {{{"profiles", "patches"}, {"deploy.helm.flags", "--set"}}}},
     // helmfile: docs/index.md
     {Tool::helmfile, "releases", {}, "chart", "version", "",
-     {{{"values"}, {"set", KeyContent::parameters}, {"setString", KeyContent::strings}}},
+     {{{"values"}, {"set", ValuesSourceKind::parameters}, {"setString", ValuesSourceKind::strings}}},
      "name namespace labels needs installed condition createNamespace wait waitForJobs timeout "
      "atomic cleanupOnFail force historyMax hooks kubeContext disableValidation verify devel "
      "disableValidationOnInstall disableOpenAPIValidation missingFileHandler skipDeps recreatePods",
      Substitution::references, {{{"helmDefaults", "--set"}, {"helmDefaults", "postRenderer"}}}},
     // kubernetes.core: plugins/modules/helm.py
     {Tool::ansible, "", {"chart_ref"}, "chart_ref", "chart_version", "chart_repo_url",
-     {{{"values_files", KeyContent::files}, {"values"}, {"release_values"}}},
+     {{{"values_files", ValuesSourceKind::files}, {"values"}, {"release_values"}}},
      "name release_name namespace release_namespace create_namespace state release_state wait "
      "wait_timeout timeout atomic force kubeconfig kubeconfig_path context kube_context "
      "update_repo_cache binary_path history_max skip_crds dependency_update validate_certs",
      Substitution::templates},
     // rancher/fleet: internal/bundlereader/resources.go. Pulumi has the same keys.
     {Tool::helm, "", {"chart"}, "chart", "version", "repo",
-     {{{"values"}, {"valuesFiles", KeyContent::files}}},
+     {{{"values"}, {"valuesFiles", ValuesSourceKind::files}}},
      "name releaseName namespace repository repositoryOpts fetchOpts createNamespace force atomic "
      "takeOwnership timeoutSeconds waitForJobs maxHistory disableDependencyUpdate",
      Substitution::braces, {{{"targetCustomizations", "helm"}}}},

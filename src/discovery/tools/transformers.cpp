@@ -30,8 +30,8 @@ namespace {
 
 // Returns whether the pattern matches the original or the current value. kustomize finds an object
 // by either its original or its current name and namespace.
-bool matches_either(const std::string& pattern, const std::string& original,
-                    const std::string& current) {
+bool matches_original_or_current(const std::string& pattern, const std::string& original,
+                                 const std::string& current) {
   if (pattern.empty() || pattern == original || pattern == current) return true;
   if (pattern.find_first_of(".*|[(^$\\+?") == pattern.npos) return false;
   const RE2 expression(pattern, RE2::Quiet);
@@ -72,13 +72,13 @@ bool selects(const Value& target, const Object& object) {
   const auto slash = api.find('/');
   const auto group = api.substr(0, slash == api.npos ? 0 : slash);
   const auto version = api.substr(slash + 1);
-  return matches_either(text_at(target, "kind"), object.kind, object.kind) &&
-         matches_either(text_at(target, "name"), object.name, current_name(object)) &&
-         matches_either(text_at(target, "group"), group, group) &&
-         matches_either(text_at(target, "version"), version, version) &&
-         matches_either(text_at(target, "namespace"),
-                        namespace_or_default(object.original_namespace),
-                        namespace_or_default(object.origin.place.namespace_name)) &&
+  return matches_original_or_current(text_at(target, "kind"), object.kind, object.kind) &&
+         matches_original_or_current(text_at(target, "name"), object.name, current_name(object)) &&
+         matches_original_or_current(text_at(target, "group"), group, group) &&
+         matches_original_or_current(text_at(target, "version"), version, version) &&
+         matches_original_or_current(text_at(target, "namespace"),
+                                     namespace_or_default(object.original_namespace),
+                                     namespace_or_default(object.origin.place.namespace_name)) &&
          matches_selector(text_at(target, "labelSelector"),
                           find_path(*object.tree, "metadata.labels"), object.labels) &&
          matches_selector(text_at(target, "annotationSelector"),
@@ -88,7 +88,7 @@ bool selects(const Value& target, const Object& object) {
 // Returns whether a merge patch without a `target` has the object's kind, name and namespace. If
 // only one of them has a namespace, they are assumed to match, because kustomize would otherwise
 // fail to build.
-bool patch_identifies(const Value& patch, const Object& object) {
+bool patch_metadata_matches_object(const Value& patch, const Object& object) {
   const auto namespace_name = text_at(patch, "metadata.namespace");
   const std::string& current_namespace = object.origin.place.namespace_name;
   return text_at(patch, "kind") == object.kind &&
@@ -107,7 +107,8 @@ void record_overlay_change(Object& object, const Place& place) {
 // Handles a change to an object called `name` that may come from a kustomization's `helmCharts`.
 // The charts' output is unknown, so every `helmCharts` list gets `gap`, unless `name` clearly
 // belongs to a chart other than Tempo's.
-void add_gap_to_helm_charts(std::string_view name, const Gap& gap, std::vector<Object>& objects) {
+void mark_affected_helm_charts_partial(std::string_view name, const Gap& gap,
+                                       std::vector<Object>& objects) {
   for (Object& object : objects) {
     const auto belongs_to_other_chart = [&](const Value& chart) {
       return !installs_tempo(text_at(chart, "name")) && !says_tempo(name) &&
@@ -121,7 +122,7 @@ void add_gap_to_helm_charts(std::string_view name, const Gap& gap, std::vector<O
   }
 }
 
-Gap chart_change_gap(Place place) {
+Gap make_chart_output_changed_gap(Place place) {
   return {std::move(place), "changes what the chart renders; check what kustomize build prints",
           GapKind::patch};
 }
@@ -200,7 +201,7 @@ class Transformer {
   // identify the object. An unreadable patch may apply to any object.
   static bool is_patch_target(const Object& object, const Value* target, const Value* patch) {
     if (target != nullptr) return selects(*target, object);
-    return patch == nullptr || patch_identifies(*patch, object);
+    return patch == nullptr || patch_metadata_matches_object(*patch, object);
   }
 
   // Applies one patch to all the objects that it targets. `patch` is null if it cannot be read.
@@ -222,14 +223,14 @@ class Transformer {
       apply_to_object(object, patch, address, place);
     }
     if (!has_named_target && may_patch_chart_output(target, patch))
-      add_gap_to_helm_charts(name, chart_change_gap(place), objects_);
+      mark_affected_helm_charts_partial(name, make_chart_output_changed_gap(place), objects_);
   }
 
   static bool may_patch_chart_output(const Value* target, const Value* patch) {
     const auto kind = target ? text_at(*target, "kind") : patch ? text_at(*patch, "kind") : "";
     const bool is_relevant_kind =
         is_one_of(kind, {"", "ConfigMap", "Secret", "Deployment", "StatefulSet"});
-    return is_relevant_kind && (patch == nullptr || may_change_tempo(*patch));
+    return is_relevant_kind && (patch == nullptr || may_patch_affect_tempo(*patch));
   }
 
   void apply_to_object(Object& object, const Value* patch, const Address& address,
@@ -256,7 +257,7 @@ class Transformer {
     // TempoStack and TempoMonolithic are checked without patches, so a patch makes them only partly
     // known.
     if (object.kind.starts_with("Tempo"))
-      object.origin.gaps.push_back(unfollowed_key_gap(place, "patches"));
+      object.origin.gaps.push_back(make_unsupported_key_gap(place, "patches"));
   }
 
   void apply_names_and_labels(Object& object) const {
@@ -302,7 +303,7 @@ class Transformer {
   void set_images(const Value& change) {
     const Place place = documents_.place(change);
     if (mentions(change, {"tempo"}))
-      add_gap_to_helm_charts("tempo", chart_change_gap(place), objects_);
+      mark_affected_helm_charts_partial("tempo", make_chart_output_changed_gap(place), objects_);
     for (Object& object : objects_) {
       if (!is_listed(object.kind,
                      "Deployment StatefulSet DaemonSet ReplicaSet Pod Job CronJob Rollout"))
@@ -331,7 +332,8 @@ class Transformer {
       };
       if ((!path.empty() && in_file == nullptr) ||
           std::ranges::any_of(items_at(definition, "targets"), is_selected))
-        object.origin.gaps.push_back(unfollowed_key_gap(place, "replacements", GapKind::patch));
+        object.origin.gaps.push_back(
+            make_unsupported_key_gap(place, "replacements", GapKind::patch));
     }
   }
 
@@ -356,7 +358,8 @@ void apply_generators(const Value& kustomization, Documents& documents,
     const bool changes = is_listed(behavior, "merge replace");
     if (!changes || base == objects.end()) {
       if (changes)
-        add_gap_to_helm_charts(generated.name, chart_change_gap(generated.origin.place), objects);
+        mark_affected_helm_charts_partial(
+            generated.name, make_chart_output_changed_gap(generated.origin.place), objects);
       objects.push_back(std::move(generated));
       continue;
     }

@@ -53,7 +53,7 @@ std::vector<std::string> unwrap_shell_command(std::vector<std::string> words) {
 }
 
 // A variable in place of an argument may become any flag.
-bool may_hide_flags(const std::string& word) {
+bool may_expand_to_unknown_flags(const std::string& word) {
   return word.starts_with('$') ||
          (go_flag_name(word) == "config.expand-env" && has_any_word(word, {"$"}));
 }
@@ -102,14 +102,14 @@ void add_mount(const Value& mount, const Value& pod, const Object& workload,
   FileSystem& added = reader.process.file_systems.emplace_back(
       FileSystem{.path = text_at(mount, "mountPath"),
                  .access = access,
-                 .volume = helm::describe_mounted_part(storage, mount)});
+                 .volume = helm::describe_volume_with_sub_path(storage, mount)});
   for (const Value& claim : items_at(*workload.tree, "spec.volumeClaimTemplates"))
     if (text_at(claim, "metadata.name") == text_at(mount, "name"))
       set_claim_details(claim, *workload.tree, added);
   if (storage.starts_with("claim "))
-    added.owner = helm::initial_claim_owner(text_at(mount, "name"),
-                                            text_at(pod, "spec.securityContext.fsGroup"),
-                                            items_at(pod, "spec.initContainers"));
+    added.owner = helm::owner_of_new_persistent_volume(text_at(mount, "name"),
+                                                       text_at(pod, "spec.securityContext.fsGroup"),
+                                                       items_at(pod, "spec.initContainers"));
 }
 
 // Parses the label helm.sh/chart, such as "tempo-distributed-1.61.3".
@@ -290,12 +290,12 @@ bool set_image_and_command(Container& container, std::string_view name, std::str
   const bool is_wrapped_tempo = is_tempo_image(image) && starts_other_program(words);
   if (!has_config_flag(words) && !is_wrapped_tempo) return false;
   std::vector<Gap>& gaps = container.origin.gaps;
-  if (std::ranges::any_of(words, may_hide_flags))
+  if (std::ranges::any_of(words, may_expand_to_unknown_flags))
     gaps.push_back({reader.place,
                     "the container's command has a variable, which may expand to any flag",
                     GapKind::variable, "${"});
   if (const auto at = image.find('$', image.rfind('/') + 1); at != image.npos)
-    gaps.push_back(variable_gap(reader.place, image.substr(at)));
+    gaps.push_back(make_unknown_variable_gap(reader.place, image.substr(at)));
   auto tag = tag_of_image(image);
   const bool only_digest_decides = image.find('@') != image.npos && !tempo::parse_version(tag);
   reader.process.has_released_image =

@@ -34,7 +34,7 @@ void drop_cross_rule_duplicates(std::vector<Finding>& findings) {
   // The severity is part of the key, because one rule may only warn about a problem that another
   // rule refuses.
   const auto identity = [](const Finding& finding) {
-    return std::pair(identity_across_rules(finding), finding.what.severity);
+    return std::pair(rule_independent_finding_key(finding), finding.what.severity);
   };
   std::map<decltype(identity(findings.front())), const Finding*> strictest;
   for (const Finding& finding : findings) {
@@ -96,12 +96,12 @@ void attach_rule_reason(const auto& rule, std::vector<Finding>& findings) {
 // Removes the suggestions on how to confirm a loss of traces, if the write also violates a
 // retention limit of the policy. Confirming would not help: the write would still be refused, and
 // the corrected write needs a different confirmation.
-void withhold_confirmations(std::vector<Finding>& findings) {
+void drop_confirmation_hints_if_retention_refused(std::vector<Finding>& findings) {
   if (std::ranges::none_of(findings, denies_for_retention)) return;
   for (Finding& finding : findings) finding.confirmation = finding.owners_entry = std::string();
 }
 
-std::string_view describe_error_history(const Finding& finding) {
+std::string_view describe_if_error_is_old_or_reverted(const Finding& finding) {
   const EvidenceSet evidence = finding.evidence;
   if (evidence.has(Evidence::old)) return "it was already present before this change";
   if (finding.excuse == Excuse::improvement) return note_on_improvement;
@@ -124,8 +124,8 @@ std::string_view describe_error_history(const Finding& finding) {
 }
 
 // Adds to the hint that the stored object has the same problem, or that it was just fixed there.
-void add_history_to_hint(Finding& finding) {
-  if (const std::string_view note = describe_error_history(finding); !note.empty())
+void add_old_error_note_to_hint(Finding& finding) {
+  if (const std::string_view note = describe_if_error_is_old_or_reverted(finding); !note.empty())
     start_hint_with(finding.what, note);
 }
 
@@ -154,9 +154,10 @@ void append_part(Decision& part, Decision& decision) {
     decision.rules.push_back(part.rules.front());
   for (Finding& finding : part.findings) {
     replace_hint_if_undo(finding);
-    add_history_to_hint(finding);
+    add_old_error_note_to_hint(finding);
   }
-  for (SuppressedFinding& suppressed : part.suppressed) add_history_to_hint(suppressed.finding);
+  for (SuppressedFinding& suppressed : part.suppressed)
+    add_old_error_note_to_hint(suppressed.finding);
   // Each file may report that Tempo's version is newer than this program knows. Once is enough.
   std::erase_if(part.findings, [&](const Finding& added) {
     return added.what.code == code::tempo_version_newer.code &&
@@ -185,7 +186,7 @@ void conclude(const Policy& policy, Decision& decision) {
   for (auto& finding : decision.findings) redact(finding);
   for (auto& suppressed : decision.suppressed) redact(suppressed.finding);
   if (decision.findings.empty()) return;
-  withhold_confirmations(decision.findings);
+  drop_confirmation_hints_if_retention_refused(decision.findings);
   mark_rules_that_would_deny(policy, decision);
   if (decision.rules.size() > 1) {
     sort_findings_by_rule(policy, decision);

@@ -81,8 +81,8 @@ bool is_from_tenants_chart(const kube::AdmissionRequest& request) {
 // Returns advice on revoking a token with kubectl, or "" if it is not needed. It is needed if this
 // refusal fails an upgrade of the chart tempo-tenants, because the user then cannot revoke a token
 // through Helm.
-std::string advise_revoking_without_helm(const kube::AdmissionRequest& request,
-                                         const Decision& decision) {
+std::string advise_revoking_token_with_kubectl(const kube::AdmissionRequest& request,
+                                               const Decision& decision) {
   const bool fails_upgrade =
       request.operation == kube::Operation::update || is_preflight_copy_review(decision);
   const std::string selector = format_release_selector(request);
@@ -98,13 +98,13 @@ std::string advise_revoking_without_helm(const kube::AdmissionRequest& request,
 }
 
 // Returns whether the write updates the declared tenants, and changes who has access to Tempo.
-bool updates_declared_access(const Question& question, const Decision& decision) {
+bool changes_declared_tenant_access(const Question& question, const Decision& decision) {
   return question.request.operation == kube::Operation::update &&
          std::ranges::count(decision.changes, TenantChange::What::access, &TenantChange::what) > 0;
 }
 
 // Returns whether the finding would refuse even an edit that only revokes a token.
-bool would_refuse_revocation(const Finding& finding, const Model& model) {
+bool would_refuse_token_revocation(const Finding& finding, const Model& model) {
   if (!denies(finding)) return false;
   const bool is_user_forbidden_to_write = finding.what.cause == Cause::caller;
   if (is_user_forbidden_to_write) return true;
@@ -117,18 +117,18 @@ bool would_refuse_revocation(const Finding& finding, const Model& model) {
 // Returns the advice to revoke a token, or "" if a revocation would be refused too. The refused
 // write may have been meant to give a leaked token a new password. Revoking the token is then a way
 // to end the leak without first fixing the errors.
-std::string advise_revoking_despite_errors(const Model& model, const Question& question,
-                                           const Decision& decision) {
-  if (!updates_declared_access(question, decision)) return {};
+std::string advise_revoking_token_despite_errors(const Model& model, const Question& question,
+                                                 const Decision& decision) {
+  if (!changes_declared_tenant_access(question, decision)) return {};
   for (const Finding& finding : decision.findings)
-    if (would_refuse_revocation(finding, model)) return {};
+    if (would_refuse_token_revocation(finding, model)) return {};
   return "\n  To revoke a token meanwhile, set only its status to inactive. That passes despite "
          "old errors, and a rotation does not.";
 }
 
 }  // namespace
 
-bool changes_config(const Model& model, const Question& question, const Decision& decision) {
+bool changes_tempo_yaml(const Model& model, const Question& question, const Decision& decision) {
   if (is_preflight_copy_review(decision)) return false;
   const auto is_changed = [&](const std::string& key) {
     return changes_key(question.request, key);
@@ -175,13 +175,14 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
   // Charts restart pods by putting the checksum of tempo.yaml on the pod template. Helm continues
   // after a refused ConfigMap, so the pods may restart now, with the new checksum and the old file.
   // The user's second attempt stores the new file, but leaves the checksum and the pods unchanged.
-  if (refuses_a_loss(decision) && changes_config(model, question, decision))
+  if (refuses_a_loss(decision) && changes_tempo_yaml(model, question, decision))
     note +=
         "\n  If you go ahead, restart each pod of Tempo that has not restarted by "
         "itself.";
-  const std::string chart_note = advise_revoking_without_helm(question.request, decision);
-  return note + (chart_note.empty() ? advise_revoking_despite_errors(model, question, decision)
-                                    : chart_note);
+  const std::string chart_note = advise_revoking_token_with_kubectl(question.request, decision);
+  return note + (chart_note.empty()
+                     ? advise_revoking_token_despite_errors(model, question, decision)
+                     : chart_note);
 }
 
 // Returns the advice to restart Tempo's pods after a change of tempo.yaml, with a command if the
@@ -189,7 +190,7 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
 // Tempo's name label too.
 std::optional<std::string> restart_advice(const Policy& policy, const Question& question,
                                           const Decision& decision) {
-  if (!changes_config(policy.model(), question, decision)) return std::nullopt;
+  if (!changes_tempo_yaml(policy.model(), question, decision)) return std::nullopt;
   const kube::AdmissionRequest& request = question.request;
   std::string advice = "Pods that do not roll now keep the old tempo.yaml, so restart them";
   const std::string release_selector = format_release_selector(request);

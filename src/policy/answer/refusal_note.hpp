@@ -20,8 +20,8 @@
 namespace tempo_admission::policy {
 
 // Returns whether the write changes the tempo.yaml that Tempo will read at its next start.
-[[nodiscard]] bool changes_config(const Model& model, const Question& question,
-                                  const Decision& decision);
+[[nodiscard]] bool changes_tempo_yaml(const Model& model, const Question& question,
+                                      const Decision& decision);
 
 // Returns the kubectl command with which the namespace's owners confirm all refused losses of
 // traces, or "" if they cannot confirm any. Also erases the suggested policy entry from each

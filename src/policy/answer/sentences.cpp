@@ -40,14 +40,14 @@ bool starts_with_plain_word(std::string_view clause, std::string_view path) {
 }
 
 // Returns whether the word looks like a flag, an assignment, an address or a host name.
-bool is_pasteable_word(std::string_view word) {
+bool looks_like_flag_or_address(std::string_view word) {
   const bool is_host = std::ranges::count(word, '.') > 1 && is_lower(word.back());
   return is_host || word.starts_with('-') || word.find_first_of(":=/]}") != std::string_view::npos;
 }
 
 // Returns whether the clause may end in a command, a pasteable word, or the value of a key or flag.
 // A full stop after such text would be copied along with it.
-bool may_end_in_text_to_paste(std::string_view clause) {
+bool may_end_in_command_or_value(std::string_view clause) {
   for (const std::string_view mark : {"run: ", "kubectl -", " | "})
     if (clause.find(mark) != std::string_view::npos) return true;
   const std::size_t last_space = clause.rfind(' ');
@@ -55,7 +55,7 @@ bool may_end_in_text_to_paste(std::string_view clause) {
     return false;
   const std::string_view start = clause.substr(0, last_space);
   const std::string_view word_before = start.substr(start.rfind(' ') + 1);
-  return is_pasteable_word(clause.substr(last_space + 1)) || word_before.ends_with(':') ||
+  return looks_like_flag_or_address(clause.substr(last_space + 1)) || word_before.ends_with(':') ||
          word_before.starts_with('-');
 }
 
@@ -106,7 +106,7 @@ std::string as_sentences(std::span<const std::string> clauses, std::string_view 
     if (starts_with_plain_word(clause, path))
       text[start] = static_cast<char>(text[start] - 'a' + 'A');
   }
-  if (!clauses.empty() && !may_end_in_text_to_paste(clauses.back())) end_sentence();
+  if (!clauses.empty() && !may_end_in_command_or_value(clauses.back())) end_sentence();
   return text;
 }
 

@@ -15,13 +15,13 @@
 namespace tempo_admission::policy {
 namespace {
 
-auto cause_key(const Finding& finding) {
+auto warning_grouping_key(const Finding& finding) {
   const Diagnostic& problem = finding.what;
   const auto field = std::string_view(problem.path).substr(shown_tenant(problem).size());
   return std::tuple(std::string_view(problem.code), field, std::string_view(finding.key),
                     finding.mode, problem.detail, problem.impact, problem.is_old);
 }
-using CauseKey = decltype(cause_key(std::declval<Finding>()));
+using CauseKey = decltype(warning_grouping_key(std::declval<Finding>()));
 
 }  // namespace
 
@@ -36,7 +36,7 @@ std::vector<SharedCause> by_cause(std::span<const Finding* const> findings) {
     const std::string_view tenant = shown_tenant(problem);
     std::size_t index = causes.size();
     if (!tenant.empty() && problem.severity == Severity::warning && !is_about_loss(problem)) {
-      const CauseKey key = cause_key(*finding);
+      const CauseKey key = warning_grouping_key(*finding);
       index =
           index_of_cause.try_emplace({key, count_by_tenant[{tenant, key}]++}, index).first->second;
     }

@@ -64,7 +64,7 @@ bool may_helm_hide_denial(const Model& model, const Question& question, const De
   const bool is_by_kubectl =
       request.options["fieldManager"].string_or_empty().starts_with("kubectl");
   return model.has_strict_updates && updates_files && !is_by_kubectl &&
-         (changes_config(model, question, decision) || changes_version_label(request));
+         (changes_tempo_yaml(model, question, decision) || changes_version_label(request));
 }
 
 // Returns whether the write changes the finding's file, or the label with Tempo's version.
@@ -85,7 +85,7 @@ bool is_deferred_to_workload_review(const Model& model, const Question& question
   const auto rule = std::ranges::find(model.texts, finding.rule, &TextRule::name);
   const bool is_in_tempo_yaml = rule != model.texts.end() && rule->format == TextFormat::config;
   return is_in_tempo_yaml && question.request.is_core("ConfigMap") &&
-         reviews_mounted_files(model, question);
+         webhook_checks_mounted_config_maps(model, question);
 }
 
 // Returns the numbers of the unchanged lines that contain a ${VARIABLE}. `key` is the file's key in

@@ -60,10 +60,10 @@ bool matches_new_value(const std::string& text, const LossCause& cause) {
   // A retention may be a Go duration, such as "48h".
   if (has_known_new_retention(cause) && parse_go_duration(text) == cause.after->number) return true;
   // Any value may be spelled as in the suppression that the webhook suggests, such as "2d".
-  if (text == suggested_new_value(cause)) return true;
+  if (text == new_value_for_confirmation(cause)) return true;
   // The suggested value can be a digest of several settings, such as a bucket and its prefix. A
   // value for only the setting that causes this loss is accepted too.
-  return text == new_value_of_setting(cause);
+  return text == format_new_value_of_setting(cause);
 }
 
 // Returns whether the entry's `oldValue` and `newValue` match the change.
@@ -94,19 +94,19 @@ bool matches_affected_tenant(const Suppression& entry, const LossCause& cause) {
 // ${RETENTION}. When the ConfigMap is reviewed, the variable's value is not visible, so the user is
 // told to confirm `newValue: unknown`. When the workload is reviewed later, the value is visible,
 // but the same suppression must still work.
-bool confirms_variable(const Suppression& entry, const LossCause& cause) {
+bool confirms_change_to_variable(const Suppression& entry, const LossCause& cause) {
   const bool is_variable_with_known_value = cause.after->is_from_literal;
   return is_variable_with_known_value && entry.code == code::change_not_known.code &&
          entry.new_value == "unknown";
 }
 
 // Returns whether the entry matches the cause by its tenant, field and values.
-bool confirms_values(const Suppression& entry, const LossCause& cause) {
+bool confirms_loss_by_values(const Suppression& entry, const LossCause& cause) {
   if (!matches_affected_tenant(entry, cause) ||
       !(entry.paths.empty() || is_one_of(cause.after->field, entry.paths)))
     return false;
   return (entry.code == finding_code_of(cause) && matches_old_and_new_value(entry, cause)) ||
-         confirms_variable(entry, cause);
+         confirms_change_to_variable(entry, cause);
 }
 
 // Returns a `newValue` that identifies a change by a digest of the written contents, for use when
@@ -118,8 +118,8 @@ std::string format_write_digest(const char* prefix, const ChangeContext& context
 }
 
 // Returns whether the suppression identifies exactly this write by its digest.
-bool confirms_write(const Suppression& entry, const LossCause& cause,
-                    const ChangeContext& context) {
+bool confirms_loss_by_write_digest(const Suppression& entry, const LossCause& cause,
+                                   const ChangeContext& context) {
   if (context.digest_of_write.empty() || entry.code != finding_code_of(cause)) return false;
   // Fast path: both digest formats contain a hyphen, so a value without one cannot match.
   if (entry.new_value.find('-') == std::string::npos) return false;
@@ -140,16 +140,16 @@ bool is_caused_by_entry_removal(const LossCause& cause, const ChangeContext& con
 
 // Returns whether the suppression has the digest that identifies this removal of a tenant's
 // overrides.
-bool confirms_removal(const Suppression& entry, const LossCause& cause,
-                      const ChangeContext& context) {
+bool confirms_loss_by_removal_digest(const Suppression& entry, const LossCause& cause,
+                                     const ChangeContext& context) {
   return is_caused_by_entry_removal(cause, context) && entry.new_value.starts_with("removal-") &&
          entry.code == finding_code_of(cause) && is_one_of(cause.edited_tenant, entry.tenants) &&
-         entry.new_value == context.removals->confirmation_value(entry.tenants);
+         entry.new_value == context.removals->digest_for_removed_tenants(entry.tenants);
 }
 
 // Returns whether the suppression applies to this namespace, ConfigMap and Helm release. Each is
 // compared only if both the suppression and the context specify it.
-bool matches_change_context(const Suppression& entry, const ChangeContext& context) {
+bool matches_namespace_object_and_release(const Suppression& entry, const ChangeContext& context) {
   const bool is_for_namespace = entry.namespaces.empty() || context.namespace_name.empty() ||
                                 matches_any(entry.namespaces, context.namespace_name);
   const bool is_for_object = entry.config_map.empty() || context.config_map.empty() ||
@@ -162,18 +162,21 @@ bool matches_change_context(const Suppression& entry, const ChangeContext& conte
 // Returns whether the entry confirms the cause, whether or not it has expired.
 bool confirms_loss_cause(const Suppression& entry, const LossCause& cause,
                          const ChangeContext& context) {
-  return entry.code.starts_with("change/") && matches_change_context(entry, context) &&
-         (confirms_values(entry, cause) || confirms_write(entry, cause, context) ||
-          confirms_removal(entry, cause, context));
+  return entry.code.starts_with("change/") &&
+         matches_namespace_object_and_release(entry, context) &&
+         (confirms_loss_by_values(entry, cause) ||
+          confirms_loss_by_write_digest(entry, cause, context) ||
+          confirms_loss_by_removal_digest(entry, cause, context));
 }
 
 // Lists the tenants whose overrides were edited in `entry.tenants`, except names that must not be
 // printed. Returns how many further names did not fit into the list.
-std::size_t add_edited_tenants(std::span<const LossCause> causes, Suppression& entry) {
+std::size_t add_edited_tenants_to_confirmation(std::span<const LossCause> causes,
+                                               Suppression& entry) {
   std::size_t bytes = 0;
   std::size_t omitted_count = 0;
   for (const LossCause& cause : causes) {
-    if (cause.edited_tenant.empty() || hides_edited_tenant(cause)) continue;
+    if (cause.edited_tenant.empty() || is_edited_tenant_name_hidden(cause)) continue;
     bytes += cause.edited_tenant.size() + std::string_view(R"("", )").size();
     if (bytes <= max_tenant_list_bytes)
       entry.tenants.emplace_back(cause.edited_tenant);
@@ -185,10 +188,10 @@ std::size_t add_edited_tenants(std::span<const LossCause> causes, Suppression& e
 
 // Sets the suppression's `newValue`. For a certain cut of a retention, also sets `oldValue`,
 // provided that the old retention may be printed.
-void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry) {
+void add_values_to_confirmation(std::span<const LossCause> causes, Suppression& entry) {
   const LossCause& first_cause = causes.front();
   const auto hides_old_value = [](const LossCause& cause) { return cause.hidden.before; };
-  entry.new_value = suggested_new_value(first_cause);
+  entry.new_value = new_value_for_confirmation(first_cause);
   if (first_cause.kind == LossCause::Kind::retention && first_cause.is_certain() &&
       std::ranges::none_of(causes, hides_old_value))
     entry.old_value = format_retention(*first_cause.before);
@@ -196,7 +199,7 @@ void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry)
 
 // Restricts the confirmation to the one field of tempo.yaml that changes. Otherwise a new value
 // such as "14d" or "unknown" would also confirm changes of other fields.
-void add_confirmed_field(std::span<const LossCause> causes, Suppression& entry) {
+void restrict_confirmation_to_field(std::span<const LossCause> causes, Suppression& entry) {
   const LossCause& first_cause = causes.front();
   const auto has_same_field = [&](const LossCause& cause) {
     return cause.after->field == first_cause.after->field;
@@ -219,7 +222,7 @@ std::string format_json_string_list(const std::vector<std::string>& names) {
   return out.take();
 }
 
-std::string format_policy_confirmation(const Suppression& entry) {
+std::string format_confirmation_as_policy_yaml(const Suppression& entry) {
   std::string text = "- {code: " + entry.code;
   if (!entry.namespaces.empty())
     text += ", namespaces: " + format_json_string_list(entry.namespaces);
@@ -236,7 +239,7 @@ std::string format_policy_confirmation(const Suppression& entry) {
 // Formats the confirmation as KEY=VALUE pairs, for the ConfigMap in which a namespace's owners can
 // confirm a loss without editing the policy. Returns "" if the confirmation has no expiry date, or
 // if a tenant's name would need quotes.
-std::string format_owners_confirmation(const Suppression& entry) {
+std::string format_confirmation_as_key_value_pairs(const Suppression& entry) {
   const auto is_plain = [](char c) {
     return is_letter_or_digit(c) || std::string_view("!-_.*()").find(c) != std::string_view::npos;
   };
@@ -270,8 +273,8 @@ std::size_t count_expired_confirmations(const LossCause& cause, const Model& mod
       [&](const Suppression& entry) { return confirms_loss_cause(entry, cause, context); }));
 }
 
-void offer_confirmation(std::span<const LossCause> causes, ConfirmationStyle style,
-                        const ChangeContext& context, Finding& finding) {
+void attach_suggested_confirmation(std::span<const LossCause> causes, ConfirmationStyle style,
+                                   const ChangeContext& context, Finding& finding) {
   Suppression entry;
   entry.code = finding_code_of(causes.front());
   if (!context.namespace_name.empty()) entry.namespaces = {std::string(context.namespace_name)};
@@ -279,24 +282,24 @@ void offer_confirmation(std::span<const LossCause> causes, ConfirmationStyle sty
   entry.release = context.release;
   if (context.now)
     entry.until = std::chrono::floor<std::chrono::days>(*context.now) + confirmation_lifetime;
-  const std::size_t omitted_count = add_edited_tenants(causes, entry);
+  const std::size_t omitted_count = add_edited_tenants_to_confirmation(causes, entry);
   // A removal is confirmed by a digest of the removed overrides, but only if the request itself
   // contains them. The digest of fetched overrides would let anybody guess their values.
   const auto is_visible_removal = [&](const LossCause& cause) {
-    return is_caused_by_entry_removal(cause, context) && !hides_edited_tenant(cause) &&
+    return is_caused_by_entry_removal(cause, context) && !is_edited_tenant_name_hidden(cause) &&
            !context.has_fetched_entries;
   };
   if (style == ConfirmationStyle::by_values) {
-    add_confirmed_values(causes, entry);
-    add_confirmed_field(causes, entry);
+    add_values_to_confirmation(causes, entry);
+    restrict_confirmation_to_field(causes, entry);
   } else if (std::ranges::all_of(causes, is_visible_removal)) {
-    entry.new_value = context.removals->confirmation_value(entry.tenants);
+    entry.new_value = context.removals->digest_for_removed_tenants(entry.tenants);
   } else {
     const bool is_workload_change = causes.front().evidence.has(Evidence::workload);
     entry.new_value = format_write_digest(is_workload_change ? "rollout-" : "write-", context);
   }
-  finding.owners_entry = format_owners_confirmation(entry);
-  finding.confirmation = format_policy_confirmation(entry);
+  finding.owners_entry = format_confirmation_as_key_value_pairs(entry);
+  finding.confirmation = format_confirmation_as_policy_yaml(entry);
   if (omitted_count > 0)
     finding.confirmation +=
         "  # the next run prints an entry for " + counted(omitted_count, "other tenant");

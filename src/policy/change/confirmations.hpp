@@ -30,7 +30,7 @@ namespace tempo_admission::policy {
 // Returns whether the change edits the overrides of a tenant whose name must not be printed. That
 // is the case if the webhook knows the name only from a ConfigMap that it fetched, because the
 // sender of the request may have no right to read that ConfigMap.
-[[nodiscard]] inline bool hides_edited_tenant(const LossCause& cause) {
+[[nodiscard]] inline bool is_edited_tenant_name_hidden(const LossCause& cause) {
   return cause.hidden.tenant && cause.edited_tenant == cause.tenant;
 }
 
@@ -50,7 +50,7 @@ enum class ConfirmationStyle : bool { by_values, by_digest };
 // Suggests the narrowest suppression that would let these losses pass, for the user to copy. Stores
 // it in the finding in two formats: as YAML for the policy, and as KEY=VALUE pairs for the
 // ConfigMap in which a namespace's owners confirm losses.
-void offer_confirmation(std::span<const LossCause> causes, ConfirmationStyle style,
-                        const ChangeContext& context, Finding& finding);
+void attach_suggested_confirmation(std::span<const LossCause> causes, ConfirmationStyle style,
+                                   const ChangeContext& context, Finding& finding);
 
 }  // namespace tempo_admission::policy

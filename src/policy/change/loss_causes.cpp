@@ -63,7 +63,7 @@ std::string_view text_without_variables(const Setting& setting) {
 }
 
 // Compares two retentions, whose `number` is their length in nanoseconds.
-bool may_get_shorter(const Setting& before, const Setting& after) {
+bool may_retention_get_shorter(const Setting& before, const Setting& after) {
   if (before.is_known() && after.is_known()) return after.number < before.number;
   const bool is_now_unlimited = after.is_known() && after.number == infinite_retention;
   const bool was_zero = before.is_known() && before.number == 0;
@@ -78,8 +78,8 @@ bool have_same_block_retention(const TenantBlock* before, const TenantBlock* aft
 
 // Returns the tenant name that sorts first in either list. Both lists are sorted, and at least one
 // is not empty.
-std::string_view smallest_tenant_name(std::span<const TenantBlock> old_blocks,
-                                      std::span<const TenantBlock> new_blocks) {
+std::string_view first_tenant_name_in_sort_order(std::span<const TenantBlock> old_blocks,
+                                                 std::span<const TenantBlock> new_blocks) {
   if (old_blocks.empty()) return new_blocks.front().tenant;
   if (new_blocks.empty()) return old_blocks.front().tenant;
   return std::min(old_blocks.front().tenant, new_blocks.front().tenant);
@@ -117,7 +117,7 @@ class LossCauseFinder {
 
  private:
   // Adds a cause if the setting changes, and returns whether it did so.
-  bool add_if_changed(Kind kind, const Setting& before, const Setting& after) {
+  bool add_cause_if_setting_changed(Kind kind, const Setting& before, const Setting& after) {
     if (before.is_same(after)) return false;
     causes_.push_back(cause_for_changed_setting(kind, before, after));
     return true;
@@ -129,13 +129,15 @@ class LossCauseFinder {
     if (is_known_to_be_unset(before_.backend)) return;
     // Traces in the container's own file system vanish with their pod anyway.
     if (before_.has_no_volume) return;
-    if (add_if_backend_changed() || before_.address.empty() || add_if_address_changed()) return;
+    if (add_cause_if_backend_changed() || before_.address.empty() ||
+        add_cause_if_storage_address_changed())
+      return;
     compare_object_store();
     compare_volumes();
   }
 
-  bool add_if_backend_changed() {
-    if (!add_if_changed(Kind::storage, before_.backend, after_.backend)) return false;
+  bool add_cause_if_backend_changed() {
+    if (!add_cause_if_setting_changed(Kind::storage, before_.backend, after_.backend)) return false;
     // Removing the backend counts as a possible loss. Otherwise a user could move the storage
     // unnoticed in two writes: remove the backend, and then set another as if it were the first.
     if (is_known_to_be_unset(after_.backend)) {
@@ -148,11 +150,12 @@ class LossCauseFinder {
   // Adds a cause if the storage address changes, and returns whether it did so. The address is a
   // local path, or a bucket with further settings such as a prefix. Once a bucket is set, even
   // adding a prefix moves the storage. Until then, empty settings can be filled in without a loss.
-  bool add_if_address_changed() {
+  bool add_cause_if_storage_address_changed() {
     const bool had_no_bucket = is_known_to_be_unset(before_.address.front());
     for (std::size_t i = 0; i < std::min(before_.address.size(), after_.address.size()); ++i) {
       if (had_no_bucket && is_known_to_be_unset(before_.address[i])) continue;
-      if (add_if_changed(Kind::storage, before_.address[i], after_.address[i])) return true;
+      if (add_cause_if_setting_changed(Kind::storage, before_.address[i], after_.address[i]))
+        return true;
     }
     return false;
   }
@@ -193,7 +196,7 @@ class LossCauseFinder {
       causes_.push_back(
           {.kind = Kind::bundled_store, .before = &before_.backend, .after = &after_.backend});
     } else if (changes_endpoint_host() &&
-               add_if_changed(Kind::endpoint, before_.endpoint, after_.endpoint)) {
+               add_cause_if_setting_changed(Kind::endpoint, before_.endpoint, after_.endpoint)) {
       const bool knows_both_endpoints = causes_.back().is_certain();
       if (knows_both_endpoints)
         mark_uncertain(causes_.back(), "the new endpoint may or may not lead to the same store");
@@ -213,12 +216,13 @@ class LossCauseFinder {
     if (!had_volume) return;
     if (scale_down_deletes_claims())
       causes_.push_back(cause_for_changed_setting(Kind::claims, before_.claims, after_.claims));
-    if (add_if_changed(Kind::volume, before_.volume, after_.volume)) {
+    if (add_cause_if_setting_changed(Kind::volume, before_.volume, after_.volume)) {
       const bool has_new_volume = !after_.volume.text.empty();
       if (has_new_volume)
         mark_uncertain(causes_.back(), "the new volume may or may not have the same files");
     } else if (before_.storage_class && after_.storage_class &&
-               add_if_changed(Kind::volume, *before_.storage_class, *after_.storage_class)) {
+               add_cause_if_setting_changed(Kind::volume, *before_.storage_class,
+                                            *after_.storage_class)) {
       mark_uncertain(
           causes_.back(),
           "a claim cannot change its storage class, so the change is refused or the claim is "
@@ -243,15 +247,15 @@ class LossCauseFinder {
   void compare_retentions() {
     if (before_.multitenancy.is_known() && !before_.multitenancy.is_on()) {
       constexpr std::string_view only_tenant = "single-tenant";
-      compare_tenant(only_tenant, before_.find_tenant_block(only_tenant),
-                     after_.find_tenant_block(only_tenant));
+      compare_tenant_retention(only_tenant, before_.find_tenant_block(only_tenant),
+                               after_.find_tenant_block(only_tenant));
     } else {
-      compare_named_tenants();
+      compare_retention_of_tenants_with_overrides();
       constexpr std::string_view all_other_tenants;
-      compare_tenant(all_other_tenants, /*old_block=*/nullptr, /*new_block=*/nullptr);
+      compare_tenant_retention(all_other_tenants, /*old_block=*/nullptr, /*new_block=*/nullptr);
     }
-    compare_unread_overrides();
-    compare_idle_module_retention();
+    add_causes_for_unread_overrides();
+    compare_retention_of_idle_compactor_or_worker();
   }
 
   // Returns whether an existing cause already points to this Setting object.
@@ -262,7 +266,7 @@ class LossCauseFinder {
   // Compares the retention of the module that is presumed to be idle, in case it does run. Old
   // traces are deleted by either the compactor or the backend worker, and tempo.yaml can set a
   // retention for each. Without the pod's flags, it is only a guess which of the two runs.
-  void compare_idle_module_retention() {
+  void compare_retention_of_idle_compactor_or_worker() {
     const bool was_module_guessed = before_.may_idle_module_run;
     if (!was_module_guessed) return;
     const Setting& old_retention = *before_.idle_module_retention;
@@ -270,40 +274,42 @@ class LossCauseFinder {
     const Setting& retention_of_running_module = after_.of_process;
     const Setting& new_retention =
         is_module_still_guessed ? *after_.idle_module_retention : retention_of_running_module;
-    if (!may_get_shorter(old_retention, new_retention) || is_reported(new_retention)) return;
+    if (!may_retention_get_shorter(old_retention, new_retention) || is_reported(new_retention))
+      return;
     causes_.push_back(cause_for_changed_setting(Kind::retention, old_retention, new_retention));
     mark_uncertain(causes_.back(), "it is not known whether backend workers run");
   }
 
   // Compares the retention of each tenant that has overrides before or after the change. Both lists
   // are sorted by name, so they are walked together as in a merge.
-  void compare_named_tenants() {
+  void compare_retention_of_tenants_with_overrides() {
     std::span<const TenantBlock> old_blocks = before_.blocks;
     std::span<const TenantBlock> new_blocks = after_.blocks;
     while (!old_blocks.empty() || !new_blocks.empty()) {
-      const std::string_view name = smallest_tenant_name(old_blocks, new_blocks);
+      const std::string_view name = first_tenant_name_in_sort_order(old_blocks, new_blocks);
       const TenantBlock* old_block = pop_tenant_block(name, old_blocks);
       const TenantBlock* new_block = pop_tenant_block(name, new_blocks);
-      if (name != "*") compare_tenant(name, old_block, new_block);
+      if (name != "*") compare_tenant_retention(name, old_block, new_block);
     }
   }
 
   // Returns whether the change adds overrides for a tenant that had none. Returns false if the path
   // of the overrides file changes, because existing overrides would then look new too.
-  [[nodiscard]] bool is_newly_added_block(const TenantBlock* old_block,
-                                          const TenantBlock* new_block) const {
+  [[nodiscard]] bool adds_first_overrides_for_tenant(const TenantBlock* old_block,
+                                                     const TenantBlock* new_block) const {
     return old_block == nullptr && new_block != nullptr && new_block->tenant != "single-tenant" &&
            before_.overrides_path.is_same(after_.overrides_path);
   }
 
   // Adds a cause if the tenant's retention may get shorter. An empty name means all tenants that
   // have no overrides before or after the change.
-  void compare_tenant(std::string_view name, const TenantBlock* old_block,
-                      const TenantBlock* new_block) {
-    const Setting& before = before_.retention_for_block(old_block);
-    const Setting& after = after_.retention_for_block(new_block);
+  void compare_tenant_retention(std::string_view name, const TenantBlock* old_block,
+                                const TenantBlock* new_block) {
+    const Setting& before = before_.retention_for_tenant_entry(old_block);
+    const Setting& after = after_.retention_for_tenant_entry(new_block);
     // If a gateway replaces this name with an ID, no traces are stored under the name.
-    if (!may_get_shorter(before, after) || before_.replaced_names.contains(std::string(name)))
+    if (!may_retention_get_shorter(before, after) ||
+        before_.tenant_names_replaced_by_gateway.contains(std::string(name)))
       return;
     LossCause& cause =
         causes_.emplace_back(cause_for_changed_setting(Kind::retention, before, after));
@@ -320,19 +326,20 @@ class LossCauseFinder {
       cause.edited_tenant = "*";
     cause.removes_overrides =
         !cause.edited_tenant.empty() && after_.find_tenant_block(cause.edited_tenant) == nullptr;
-    cause.adds_overrides = is_newly_added_block(old_block, new_block);
+    cause.adds_overrides = adds_first_overrides_for_tenant(old_block, new_block);
     if (const TenantBlock* applied_block = new_block != nullptr ? new_block : wildcard)
       cause.block_position = applied_block->position;
   }
 
   // Adds the possible losses of tenants whose overrides could not be read, as when the overrides
   // file is in another ConfigMap.
-  void compare_unread_overrides() {
+  void add_causes_for_unread_overrides() {
     // These settings hold the path of the unread overrides file. If the path changes, the new file
     // may have any retentions.
     const Setting& old_unseen_file = before_.unknown_tenants;
     const Setting& new_unseen_file = after_.unknown_tenants;
-    if (add_if_changed(Kind::unseen_overrides, old_unseen_file, new_unseen_file)) return;
+    if (add_cause_if_setting_changed(Kind::unseen_overrides, old_unseen_file, new_unseen_file))
+      return;
     const std::string_view unread_reason = new_unseen_file.missing;
     const bool sees_all_blocks = unread_reason.empty();
     if (sees_all_blocks) return;
@@ -341,9 +348,9 @@ class LossCauseFinder {
     // nothing from "*" or from the defaults, and gets the retention of the compactor or backend
     // worker. So that retention is compared too.
     const TenantBlock without_retention;
-    const Setting& before = before_.retention_for_block(&without_retention);
-    const Setting& after = after_.retention_for_block(&without_retention);
-    if (!may_get_shorter(before, after) || is_reported(after)) return;
+    const Setting& before = before_.retention_for_tenant_entry(&without_retention);
+    const Setting& after = after_.retention_for_tenant_entry(&without_retention);
+    if (!may_retention_get_shorter(before, after) || is_reported(after)) return;
     LossCause& cause =
         causes_.emplace_back(cause_for_changed_setting(Kind::retention, before, after));
     cause.affects = LossCause::AffectedTenants::overrides_without_retention;
@@ -357,7 +364,7 @@ class LossCauseFinder {
 };
 
 // A cause's subject is its kind and the tenants that it affects, such as "the retention of shop".
-std::set<LossCause::Subject> subjects_of(const std::vector<LossCause>& causes) {
+std::set<LossCause::Subject> affected_settings_and_tenants(const std::vector<LossCause>& causes) {
   std::set<LossCause::Subject> subjects;
   for (const LossCause& cause : causes) subjects.insert(cause.subject());
   return subjects;
@@ -381,11 +388,11 @@ std::vector<LossCause> find_loss_causes(const RetentionAndStorage& before,
 
 // Merges the results of two comparisons: of the reviewed ConfigMap `alone`, and of that ConfigMap
 // `together` with its neighbour, the ConfigMap that holds Tempo's other file.
-std::vector<LossCause> merge_neighbour_causes(std::vector<LossCause> alone,
-                                              const std::vector<LossCause>& together,
-                                              NeighbourTrust trust) {
+std::vector<LossCause> merge_single_and_both_file_causes(std::vector<LossCause> alone,
+                                                         const std::vector<LossCause>& together,
+                                                         NeighbourTrust trust) {
   // First drop the causes that the neighbour's contents supersede.
-  const auto subjects_together = subjects_of(together);
+  const auto subjects_together = affected_settings_and_tenants(together);
   std::erase_if(alone, [&](const LossCause& cause) {
     if (!cause.is_about_retention()) return false;
     // An uncertain loss of retention is decided by the comparison that saw both files.
@@ -398,7 +405,7 @@ std::vector<LossCause> merge_neighbour_causes(std::vector<LossCause> alone,
   });
 
   // Then add the causes that only the neighbour reveals.
-  const auto subjects_alone = subjects_of(alone);
+  const auto subjects_alone = affected_settings_and_tenants(alone);
   for (const LossCause& cause : together)
     if (!subjects_alone.contains(cause.subject()))
       alone.emplace_back(cause).evidence.add(Evidence::neighbour);

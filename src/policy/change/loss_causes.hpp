@@ -69,7 +69,7 @@ struct LossCause {
   bool is_only_in_tempo_2 = false;
   // Says which values must be kept out of messages. A value is hidden if the webhook knows it only
   // from a ConfigMap that it fetched, because any pod can call the webhook and read the response.
-  struct Hidden {
+  struct HiddenDetails {
     bool before = false;
     bool after = false;
     bool tenant = false;
@@ -89,12 +89,14 @@ struct LossCause {
   // These return whether a message may say that the tenant's overrides were added or removed. If
   // the tenant's name must be kept secret (`hidden.tenant`), so must the existence of its
   // overrides.
-  [[nodiscard]] bool shows_added_entry() const { return adds_overrides && !hidden.tenant; }
-  [[nodiscard]] bool shows_removed_entry() const {
+  [[nodiscard]] bool may_mention_added_entry() const { return adds_overrides && !hidden.tenant; }
+  [[nodiscard]] bool may_mention_removed_entry() const {
     return removes_overrides && edited_tenant == tenant && !hidden.tenant;
   }
   [[nodiscard]] bool is_certain() const { return missing.empty(); }
-  [[nodiscard]] bool is_revealed_by_neighbour() const { return evidence.has(Evidence::neighbour); }
+  [[nodiscard]] bool is_found_via_fetched_config_map() const {
+    return evidence.has(Evidence::neighbour);
+  }
   // Returns whether the write only reverts the previous change of the object, as in a rollback.
   [[nodiscard]] bool is_undo() const { return evidence.has(Evidence::undo); }
 };
@@ -116,9 +118,8 @@ enum class NeighbourTrust : bool { unguarded, guarded };
 //
 // A cut of the default retention is dropped too if `together` shows that no tenant uses the
 // default. That requires `trust` to be `guarded`.
-[[nodiscard]] std::vector<LossCause> merge_neighbour_causes(std::vector<LossCause> alone,
-                                                            const std::vector<LossCause>& together,
-                                                            NeighbourTrust trust);
+[[nodiscard]] std::vector<LossCause> merge_single_and_both_file_causes(
+    std::vector<LossCause> alone, const std::vector<LossCause>& together, NeighbourTrust trust);
 
 // Returns a possible loss for a setting whose old and new values are both unknown. `unknown` serves
 // as both values, supplies the reason for the uncertainty, and must outlive the cause.

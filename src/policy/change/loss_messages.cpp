@@ -96,7 +96,7 @@ std::string format_affected_tenants(std::span<const LossCause> causes) {
 
 // Lists the affected tenants whose names may be printed. A name is withheld if it comes from a
 // ConfigMap that the webhook fetched, which the sender of the request may have no right to read.
-std::string format_visible_tenants(std::span<const LossCause> causes) {
+std::string format_printable_tenant_names(std::span<const LossCause> causes) {
   std::vector<LossCause> visible_causes;
   std::ranges::copy_if(causes, std::back_inserter(visible_causes),
                        [](const LossCause& cause) { return !cause.hidden.tenant; });
@@ -107,8 +107,9 @@ std::string format_visible_tenants(std::span<const LossCause> causes) {
 
 // Returns the retention that all causes share, such as "14d". `side` picks the old or the new
 // value. Returns "" if the retentions differ, are unknown, or must not be printed.
-std::string common_retention(std::span<const LossCause> causes, const Setting* LossCause::* side,
-                             bool LossCause::Hidden::* is_hidden) {
+std::string format_shared_retention(std::span<const LossCause> causes,
+                                    const Setting* LossCause::* side,
+                                    bool LossCause::HiddenDetails::* is_hidden) {
   const Setting& first = *(causes.front().*side);
   const bool is_common = std::ranges::all_of(causes, [&](const LossCause& cause) {
     return !(cause.hidden.*is_hidden) && (cause.*side)->is_same(first);
@@ -135,23 +136,26 @@ std::string retention_loss_message(std::span<const LossCause> causes) {
   // If a tenant's name must not be printed, its old retention is omitted too, because that would
   // reveal the tenant's overrides.
   const bool hides_tenant =
-      std::ranges::any_of(causes, &LossCause::Hidden::tenant, &LossCause::hidden);
+      std::ranges::any_of(causes, &LossCause::HiddenDetails::tenant, &LossCause::hidden);
   const std::string before =
-      hides_tenant ? "" : common_retention(causes, &LossCause::before, &LossCause::Hidden::before);
-  const std::string after = common_retention(causes, &LossCause::after, &LossCause::Hidden::after);
+      hides_tenant
+          ? ""
+          : format_shared_retention(causes, &LossCause::before, &LossCause::HiddenDetails::before);
+  const std::string after =
+      format_shared_retention(causes, &LossCause::after, &LossCause::HiddenDetails::after);
   const std::string from = format_retention_phrase(" from ", before);
   const std::string to = format_retention_phrase(" to ", after);
-  const std::string tenants = format_visible_tenants(causes);
+  const std::string tenants = format_printable_tenant_names(causes);
   if (!cause.is_certain())
     return "the retention of " + tenants + " would change" + (hides_tenant ? "" : from + to);
   const std::string deleted = "; " + describe_deleted_traces(cause, after);
   const bool is_single_cause = causes.size() == 1;
   const std::string cut =
       is_single_cause ? " would cut its retention" : " would cut their retention";
-  if (std::ranges::all_of(causes, &LossCause::shows_removed_entry))
+  if (std::ranges::all_of(causes, &LossCause::may_mention_removed_entry))
     return "removing " + tenants + cut + from +
            format_retention_phrase(" to ", after, "the default") + deleted;
-  if (std::ranges::all_of(causes, &LossCause::shows_added_entry))
+  if (std::ranges::all_of(causes, &LossCause::may_mention_added_entry))
     return (is_single_cause ? "the new entry for " : "the new entries for ") + tenants + cut +
            format_retention_phrase(" from ", before, "the default") + to + deleted;
   return "the retention of " + tenants + " would fall" + from + to + deleted;
@@ -243,7 +247,7 @@ bool is_rendered_from_helm_values(const Setting& setting) {
 }
 
 // Returns the key to recommend for a retention that was not found in the user's files.
-std::string_view key_to_recommend(const RetentionKey& row, const Setting& retention) {
+std::string_view helm_key_to_recommend(const RetentionKey& row, const Setting& retention) {
   if (row.fallback_key.empty()) return row.key;
   // Prefer `fallback_key`, which users set more often. It works only while `key` is unset, and that
   // is certain only if this program has seen the Helm values.
@@ -266,8 +270,8 @@ std::string hint_for_global_retention(const LossCause& cause, std::string_view c
     return row.chart_or_kind == chart_or_kind && row.field == cause.after->field;
   });
   if (key_row != retention_keys.end())
-    return "to keep them, set " + in_quotes(key_to_recommend(*key_row, *cause.after)) + " to " +
-           value + " in " + std::string(key_row->location);
+    return "to keep them, set " + in_quotes(helm_key_to_recommend(*key_row, *cause.after)) +
+           " to " + value + " in " + std::string(key_row->location);
   const std::string field(cause.after->field.empty() ? "the retention" : cause.after->field);
   return "to keep them, set " + field + " to " + value;
 }
@@ -322,15 +326,15 @@ std::string hint_to_keep_traces(const LossCause& cause, std::string_view chart_o
 
 // Returns a hint on how to keep the traces, for a retention that must not be printed. The hint
 // shows neither its value nor the field that sets it.
-std::string hint_for_hidden_retention(const LossCause& cause, std::string_view chart_or_kind,
-                                      std::string_view namespace_name) {
-  if (cause.shows_removed_entry()) return "to keep them, keep the tenant's overrides";
+std::string hint_without_revealing_retention(const LossCause& cause, std::string_view chart_or_kind,
+                                             std::string_view namespace_name) {
+  if (cause.may_mention_removed_entry()) return "to keep them, keep the tenant's overrides";
   const ShellCommand tenants_command{"tempo-admission", "tenants", "--cluster", "-n",
                                      namespace_name};
   const std::string where_to_look = " (" + tenants_command.text() + " shows it)";
   if (!cause.edited_tenant.empty())
     return "to keep them, set compaction.block_retention in the tenant's overrides to " +
-           std::string(cause.shows_added_entry() ? "the default" : "its current retention") +
+           std::string(cause.may_mention_added_entry() ? "the default" : "its current retention") +
            where_to_look;
   return (cause.hidden.after
               ? "keep the current retention"
@@ -360,7 +364,7 @@ std::optional<std::int64_t> retention_in(std::string_view text) {
 // Returns the new value of the cause's setting, such as "14d". A suppression with this `newValue`
 // confirms the loss. A string such as a bucket's name may come from a credential, so only its
 // digest is used.
-std::string new_value_of_setting(const LossCause& cause) {
+std::string format_new_value_of_setting(const LossCause& cause) {
   const Setting& after = *cause.after;
   if (const FixedLossMessage* fixed = find_fixed_loss_message(cause); fixed && fixed->new_value)
     return fixed->new_value;
@@ -374,9 +378,9 @@ std::string new_value_of_setting(const LossCause& cause) {
          short_digest(std::string(after.field) + after.text);
 }
 
-std::string suggested_new_value(const LossCause& cause) {
+std::string new_value_for_confirmation(const LossCause& cause) {
   const bool storage_moves = !cause.new_storage_location.empty();
-  if (!storage_moves) return new_value_of_setting(cause);
+  if (!storage_moves) return format_new_value_of_setting(cause);
   // A digest of the bucket alone would confirm the move too, but with any prefix or endpoint. A
   // digest of the whole new location is narrower.
   return "place-" + short_digest(cause.new_storage_location);
@@ -400,26 +404,27 @@ Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view cha
 // Returns the finding for causes with a name or value that must not be printed, because it comes
 // from a fetched ConfigMap. The message also leaves out why a loss is uncertain, because the reason
 // may name a variable of that ConfigMap.
-Diagnostic describe_hidden_loss(std::span<const LossCause> causes, std::string_view chart_or_kind,
-                                std::string_view namespace_name) {
+Diagnostic describe_loss_with_redactions(std::span<const LossCause> causes,
+                                         std::string_view chart_or_kind,
+                                         std::string_view namespace_name) {
   const LossCause& cause = causes.front();
   const bool is_retention = cause.kind == LossCause::Kind::retention;
   std::string message =
       is_retention ? retention_loss_message(causes) : non_retention_loss_message(cause);
   if (!cause.is_certain()) message += "; traces may be lost";
   // Only a hint about a retention quotes values, so any other cause gets its general hint.
-  Diagnostic description =
-      diagnostic(cause.is_certain() ? code::change_loses_traces : code::change_not_known,
-                 Position(), std::move(message),
-                 is_retention ? hint_for_hidden_retention(cause, chart_or_kind, namespace_name)
-                              : hint_to_keep_traces(cause, /*chart_or_kind=*/std::string_view()));
+  Diagnostic description = diagnostic(
+      cause.is_certain() ? code::change_loses_traces : code::change_not_known, Position(),
+      std::move(message),
+      is_retention ? hint_without_revealing_retention(cause, chart_or_kind, namespace_name)
+                   : hint_to_keep_traces(cause, /*chart_or_kind=*/std::string_view()));
   description.from_policy = true;
   return description;
 }
 
 // Returns the finding for a retention if one of Tempo's files is in a Kubernetes Secret. The
 // finding shows no tenant and no duration at all.
-Diagnostic describe_secret_retention(const LossCause& cause) {
+Diagnostic describe_retention_loss_in_secret(const LossCause& cause) {
   const bool is_certain = cause.is_certain();
   Diagnostic description = diagnostic(
       is_certain ? code::change_loses_traces : code::change_not_known, Position(),

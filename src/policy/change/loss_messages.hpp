@@ -19,12 +19,13 @@ namespace tempo_admission::policy {
 
 // Returns the new value of the cause's setting, such as "14d". A string such as a bucket's name may
 // come from a credential, so it becomes a digest such as "storage-123456".
-[[nodiscard]] std::string new_value_of_setting(const LossCause& cause);
+[[nodiscard]] std::string format_new_value_of_setting(const LossCause& cause);
 
 // Returns the `newValue` that the finding suggests to the user. This is usually
-// new_value_of_setting(). If the storage moves, it is one digest of the new bucket, prefix and
-// endpoint, such as "place-123456", because a digest of the bucket alone would permit any prefix.
-[[nodiscard]] std::string suggested_new_value(const LossCause& cause);
+// format_new_value_of_setting(). If the storage moves, it is one digest of the new bucket, prefix
+// and endpoint, such as "place-123456", because a digest of the bucket alone would permit any
+// prefix.
+[[nodiscard]] std::string new_value_for_confirmation(const LossCause& cause);
 
 // Returns a string such as "14d", "unlimited" or "unknown".
 [[nodiscard]] std::string format_retention(const Setting& retention);
@@ -40,11 +41,11 @@ namespace tempo_admission::policy {
 
 // Like describe_loss(), but omits the values and names that the causes mark as hidden. They come
 // from a ConfigMap that the webhook fetched, and that the user may have no right to read.
-[[nodiscard]] Diagnostic describe_hidden_loss(std::span<const LossCause> causes,
-                                              std::string_view chart_or_kind,
-                                              std::string_view namespace_name);
+[[nodiscard]] Diagnostic describe_loss_with_redactions(std::span<const LossCause> causes,
+                                                       std::string_view chart_or_kind,
+                                                       std::string_view namespace_name);
 
 // Like describe_loss(), but for a retention that is in a Secret. Shows no tenant and no duration.
-[[nodiscard]] Diagnostic describe_secret_retention(const LossCause& cause);
+[[nodiscard]] Diagnostic describe_retention_loss_in_secret(const LossCause& cause);
 
 }  // namespace tempo_admission::policy

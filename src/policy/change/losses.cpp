@@ -50,24 +50,25 @@ struct CauseGroup {
   const Suppression* confirmed_by = nullptr;
   std::vector<LossCause> causes = {};
   bool is_uniform = true;
-  // The index of another group whose message and hint this group reuses. See share_explanations().
+  // The index of another group whose message and hint this group reuses. See
+  // link_groups_that_share_a_message().
   std::optional<std::size_t> explained_by = {};
   bool explains_another = false;
 };
 
 // A value or a tenant's name is hidden if it comes from a ConfigMap that the webhook has fetched.
 // No finding may quote it, because the sender of the request may have no right to read it.
-bool has_hidden_parts(const LossCause& cause) {
+bool has_unprintable_details(const LossCause& cause) {
   return cause.hidden.before || cause.hidden.after || cause.hidden.tenant;
 }
 
 // Returns whether a confirmation would have to quote a new value or a tenant's name that must not
 // be printed.
-bool confirmation_needs_hidden_data(const LossCause& cause) {
-  return cause.hidden.after || hides_edited_tenant(cause);
+bool confirmation_needs_unprintable_data(const LossCause& cause) {
+  return cause.hidden.after || is_edited_tenant_name_hidden(cause);
 }
 
-bool edits_an_entry(const LossCause& cause) {
+bool edits_tenant_overrides(const LossCause& cause) {
   return !cause.edited_tenant.empty();
 }
 
@@ -80,15 +81,15 @@ struct CauseGroupKey {
   LossCause::Kind kind;
   std::int64_t old_value;  // 0 if the value must not be printed or the loss is uncertain.
   std::string new_value;   // Empty if the value must not be printed.
-  bool edits_an_entry;
+  bool edits_tenant_overrides;
   bool adds_an_entry;
   bool is_confirmed_as_removal;
   // The loss shows only together with the "neighbour", the ConfigMap with Tempo's other file.
-  bool is_revealed_by_neighbour;
-  bool confirmation_needs_hidden_data;
-  bool hides_edited_tenant;  // The edited tenant's name must not be printed.
-  bool is_undo;              // The write only reverts the ConfigMap's last change.
-  bool is_of_new_tenant;     // The change adds the tenant, which should have no traces yet.
+  bool is_found_via_fetched_config_map;
+  bool confirmation_needs_unprintable_data;
+  bool is_edited_tenant_name_hidden;  // The edited tenant's name must not be printed.
+  bool is_undo;                       // The write only reverts the ConfigMap's last change.
+  bool is_of_new_tenant;  // The change adds the tenant, which should have no traces yet.
 
   std::strong_ordering operator<=>(const CauseGroupKey&) const = default;
 };
@@ -105,14 +106,14 @@ CauseGroupKey grouping_key(const LossCause& cause, const Suppression* confirmati
           .uncertainty_reason = cause.missing,
           .kind = kind_for_grouping(cause),
           .old_value = cause.is_certain() && !cause.hidden.before ? cause.before->number : 0,
-          .new_value = cause.hidden.after ? "" : suggested_new_value(cause),
-          .edits_an_entry = edits_an_entry(cause),
-          .adds_an_entry = cause.shows_added_entry(),
+          .new_value = cause.hidden.after ? "" : new_value_for_confirmation(cause),
+          .edits_tenant_overrides = edits_tenant_overrides(cause),
+          .adds_an_entry = cause.may_mention_added_entry(),
           .is_confirmed_as_removal =
-              cause.hidden.after && cause.removes_overrides && !hides_edited_tenant(cause),
-          .is_revealed_by_neighbour = cause.is_revealed_by_neighbour(),
-          .confirmation_needs_hidden_data = confirmation_needs_hidden_data(cause),
-          .hides_edited_tenant = hides_edited_tenant(cause),
+              cause.hidden.after && cause.removes_overrides && !is_edited_tenant_name_hidden(cause),
+          .is_found_via_fetched_config_map = cause.is_found_via_fetched_config_map(),
+          .confirmation_needs_unprintable_data = confirmation_needs_unprintable_data(cause),
+          .is_edited_tenant_name_hidden = is_edited_tenant_name_hidden(cause),
           .is_undo = cause.is_undo(),
           .is_of_new_tenant = cause.is_of_new_tenant};
 }
@@ -145,12 +146,13 @@ std::vector<CauseGroup> group_loss_causes(const std::vector<LossCause>& causes, 
 }
 
 bool is_retention_cut_in_config(const LossCause& cause) {
-  return cause.kind == LossCause::Kind::retention && cause.is_certain() && !edits_an_entry(cause);
+  return cause.kind == LossCause::Kind::retention && cause.is_certain() &&
+         !edits_tenant_overrides(cause);
 }
 
 // Returns whether the cause is merely a consequence of `default_cut`, a cut of the default
 // retention: a tenant from the fetched overrides inherits that default, and so loses traces too.
-bool inherits_default_cut(const LossCause& cause, const LossCause& default_cut) {
+bool inherits_shortened_default_retention(const LossCause& cause, const LossCause& default_cut) {
   return cause.hidden.tenant && is_retention_cut_in_config(cause) &&
          cause.is_undo() == default_cut.is_undo() &&
          cause.after->field == default_cut.after->field &&
@@ -158,14 +160,15 @@ bool inherits_default_cut(const LossCause& cause, const LossCause& default_cut) 
          (default_cut.hidden.before || cause.before->is_same(*default_cut.before));
 }
 
-bool group_inherits_default_cut(const CauseGroup& group, const CauseGroup& default_group) {
+bool group_inherits_shortened_default_retention(const CauseGroup& group,
+                                                const CauseGroup& default_group) {
   const LossCause& cut = default_group.causes.front();
   const bool cuts_default = default_group.causes.size() == 1 && is_retention_cut_in_config(cut) &&
                             cut.affects == LossCause::AffectedTenants::without_overrides &&
                             !cut.hidden.after;
   return cuts_default && group.confirmed_by == default_group.confirmed_by &&
          std::ranges::all_of(group.causes, [&cut](const LossCause& cause) {
-           return inherits_default_cut(cause, cut);
+           return inherits_shortened_default_retention(cause, cut);
          });
 }
 
@@ -173,17 +176,17 @@ bool group_inherits_default_cut(const CauseGroup& group, const CauseGroup& defau
 // the overrides are in another ConfigMap, one cut of the default retention yields two groups: the
 // default itself, and the tenants there that inherit it. The groups cannot be merged, because their
 // `evidence`, which decides the verdict, differs.
-void share_explanations(std::vector<CauseGroup>& groups) {
+void link_groups_that_share_a_message(std::vector<CauseGroup>& groups) {
   for (CauseGroup& group : groups)
     for (std::size_t index = 0; index < groups.size(); ++index) {
-      if (!group_inherits_default_cut(group, groups[index])) continue;
+      if (!group_inherits_shortened_default_retention(group, groups[index])) continue;
       group.explained_by = index;
       groups[index].explains_another = true;
     }
 }
 
 // Sets the file and the position at which the finding points.
-void locate_loss(const LossCause& cause, Loss& loss) {
+void set_loss_file_and_position(const LossCause& cause, Loss& loss) {
   const auto& new_setting = *cause.after;
   auto& position = loss.finding.what.position;
   const bool has_path_in_tempo_yaml = !new_setting.field.empty();
@@ -192,7 +195,7 @@ void locate_loss(const LossCause& cause, Loss& loss) {
   if (is_per_tenant_retention && new_setting.position.known()) {
     loss.file = TextFormat::overrides;
     position = new_setting.position;
-  } else if (is_per_tenant_retention || edits_an_entry(cause)) {
+  } else if (is_per_tenant_retention || edits_tenant_overrides(cause)) {
     // No line has the new value, as when the edit deletes the tenant's retention. So the finding
     // points at the whole entry ("block").
     loss.file = TextFormat::overrides;
@@ -204,7 +207,7 @@ void locate_loss(const LossCause& cause, Loss& loss) {
   }
 }
 
-Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context) {
+Diagnostic describe_cause_group(const CauseGroup& group, const ChangeContext& context) {
   std::span<const LossCause> causes = group.causes;
   // If another group reuses this message, the message must describe that group's tenants too. So
   // the only cause is widened to all tenants without a retention.
@@ -213,14 +216,15 @@ Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context)
     widened.emplace(causes.front()).affects = LossCause::AffectedTenants::all_without_retention;
     causes = std::span(&*widened, 1);
   }
-  return std::ranges::any_of(causes, has_hidden_parts)
-             ? describe_hidden_loss(causes, context.writer, context.namespace_name)
+  return std::ranges::any_of(causes, has_unprintable_details)
+             ? describe_loss_with_redactions(causes, context.writer, context.namespace_name)
              : describe_loss(causes, context.writer);
 }
 
 // Returns the `evidence` of the cause that the policy treats most strictly. The evidence decides
 // between a refusal and a warning, so grouping never turns a refusal into a warning.
-EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& collector) {
+EvidenceSet strictest_evidence_in_group(const CauseGroup& group,
+                                        const FindingCollector& collector) {
   const auto strictness = [&](const LossCause& cause) {
     const Enforcement enforcement = collector.enforcement_of(cause.evidence);
     const bool may_be_refused = enforcement != Enforcement::warn;
@@ -242,7 +246,8 @@ EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& c
 std::optional<ConfirmationStyle> choose_confirmation_style(const CauseGroup& group,
                                                            const ChangeContext& context) {
   const LossCause& first_cause = group.causes.front();
-  const bool can_show_values = group.is_uniform && !confirmation_needs_hidden_data(first_cause);
+  const bool can_show_values =
+      group.is_uniform && !confirmation_needs_unprintable_data(first_cause);
   const bool has_digest = !context.digest_of_write.empty();
   // Overrides that could not be read have no values to quote, so a digest is more exact.
   const bool prefers_digest =
@@ -254,20 +259,20 @@ std::optional<ConfirmationStyle> choose_confirmation_style(const CauseGroup& gro
 
 // Extends the hint on how to keep the traces with the user's other options, such as confirming the
 // loss.
-void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& context,
-                              Finding& finding) {
+void add_other_remedies_to_hint(const CauseGroup& group, const ChangeContext& context,
+                                Finding& finding) {
   const LossCause& first_cause = group.causes.front();
   std::string& hint = finding.what.hint;
   if (finding.evidence.has(Evidence::undo)) {
     hint = "this undoes the last change, so it needs no confirmation";
     return;
   }
-  const bool adds_tenants = std::ranges::all_of(group.causes, &LossCause::shows_added_entry);
+  const bool adds_tenants = std::ranges::all_of(group.causes, &LossCause::may_mention_added_entry);
   if (adds_tenants)
     start_hint_with(finding.what,
                     "a new tenant has no traces to lose, but one that has used the defaults does");
-  else if (first_cause.is_revealed_by_neighbour() && !context.neighbour.empty() &&
-           !first_cause.shows_removed_entry())
+  else if (first_cause.is_found_via_fetched_config_map() && !context.neighbour.empty() &&
+           !first_cause.may_mention_removed_entry())
     hint += "; or first roll out that retention in the ConfigMap " + in_quotes(context.neighbour);
   if (first_cause.lasts_until_restart)
     hint +=
@@ -275,13 +280,13 @@ void add_alternatives_to_hint(const CauseGroup& group, const ChangeContext& cont
         "tenants";
   const auto style = choose_confirmation_style(group, context);
   if (group.confirmed_by != nullptr || !style) return;
-  offer_confirmation(group.causes, *style, context, finding);
+  attach_suggested_confirmation(group.causes, *style, context, finding);
 }
 
 // The policy can set a minimum retention. Returns whether the finding should remind the user of
 // this minimum, because the new retention may be shorter.
-bool needs_minimum_reminder(const Limit& limit, const LossCause& cause,
-                            const ChangeContext& context) {
+bool may_fall_below_minimum_retention(const Limit& limit, const LossCause& cause,
+                                      const ChangeContext& context) {
   if (!limit.min) return false;
   // A reminder would leak information about a tenant or value that must not be printed.
   if (cause.hidden.tenant || cause.hidden.after) return false;
@@ -300,20 +305,21 @@ bool needs_minimum_reminder(const Limit& limit, const LossCause& cause,
   if (is_limit_for_all_tenants) return true;
   // Here the default retention falls, and the minimum applies only to specific tenants. They need a
   // reminder only if their overrides were not read. Otherwise each violation gets its own finding.
-  return !context.sees_all_entries;
+  return !context.was_overrides_file_read;
 }
 
 // Appends a reminder such as "the policy requires at least 30d", so that the user sees the minimum
 // before confirming the loss. If the loss may break several minimums, the longest is named.
-void add_minimum_to_message(const CauseGroup& group, const std::vector<Limit>& retention_limits,
-                            const ChangeContext& context, Diagnostic& description) {
+void append_minimum_retention_to_message(const CauseGroup& group,
+                                         const std::vector<Limit>& retention_limits,
+                                         const ChangeContext& context, Diagnostic& description) {
   constexpr std::size_t max_listed_tenants = 3;
   // A larger group is not searched, and is assumed to break every minimum.
   constexpr std::size_t max_compared_causes = 100;
   const Limit* longest = nullptr;
   for (const Limit& limit : retention_limits) {
     const auto needs_reminder = [&](const LossCause& cause) {
-      return needs_minimum_reminder(limit, cause, context);
+      return may_fall_below_minimum_retention(limit, cause, context);
     };
     if (limit.mode < Mode::warn || !limit.min) continue;
     if (longest != nullptr && !is_stricter(limit, *longest, &Limit::min)) continue;
@@ -327,7 +333,7 @@ void add_minimum_to_message(const CauseGroup& group, const std::vector<Limit>& r
     description.message += " for " + first_few(longest->tenants, max_listed_tenants);
 }
 
-void record_losing_tenants(const CauseGroup& group, Loss& loss) {
+void record_tenants_that_lose_traces(const CauseGroup& group, Loss& loss) {
   for (const LossCause& cause : group.causes) {
     if (cause.kind != LossCause::Kind::retention) continue;
     loss.tenants.emplace_back(cause.tenant.empty() ? "*" : cause.tenant);
@@ -336,7 +342,8 @@ void record_losing_tenants(const CauseGroup& group, Loss& loss) {
   }
 }
 
-Loss build_group_loss(const CauseGroup& group, const Model& model, const ChangeContext& context) {
+Loss build_loss_finding_for_group(const CauseGroup& group, const Model& model,
+                                  const ChangeContext& context) {
   const LossCause& first_cause = group.causes.front();
   // If one of Tempo's files is in a Kubernetes Secret, a finding about retention shows no tenant
   // and no duration. It offers no confirmation either, because a confirmation would quote both.
@@ -347,16 +354,16 @@ Loss build_group_loss(const CauseGroup& group, const Model& model, const ChangeC
   Loss loss{.finding = {.rule = {},
                         .mode = model.loss_mode,
                         .key = {},
-                        .what = is_secret_retention ? describe_secret_retention(first_cause)
-                                                    : describe_group(group, context),
-                        .evidence = evidence_of_group(group, collector)},
+                        .what = is_secret_retention ? describe_retention_loss_in_secret(first_cause)
+                                                    : describe_cause_group(group, context),
+                        .evidence = strictest_evidence_in_group(group, collector)},
             .handling = {.confirmation = group.confirmed_by}};
   loss.is_of_new_tenant = std::ranges::all_of(group.causes, &LossCause::is_of_new_tenant);
   loss.finding.expired_confirmations = count_expired_confirmations(first_cause, model, context);
-  locate_loss(first_cause, loss);
+  set_loss_file_and_position(first_cause, loss);
   if (is_secret_retention) return loss;
-  add_alternatives_to_hint(group, context, loss.finding);
-  record_losing_tenants(group, loss);
+  add_other_remedies_to_hint(group, context, loss.finding);
+  record_tenants_that_lose_traces(group, loss);
   return loss;
 }
 
@@ -388,11 +395,12 @@ std::vector<Loss> build_loss_findings(const Model& model, const ChangeContext& c
   const std::vector<Limit> retention_limits =
       limits_at(known_namespace, context.now, model.retention);
   std::vector<CauseGroup> groups = group_loss_causes(causes, model, context);
-  share_explanations(groups);
+  link_groups_that_share_a_message(groups);
   for (const CauseGroup& group : groups) {
-    losses.push_back(build_group_loss(group, model, context));
+    losses.push_back(build_loss_finding_for_group(group, model, context));
     if (!context.has_secret)
-      add_minimum_to_message(group, retention_limits, context, losses.back().finding.what);
+      append_minimum_retention_to_message(group, retention_limits, context,
+                                          losses.back().finding.what);
   }
   for (std::size_t index = 0; index < groups.size(); ++index)
     if (const auto source = groups[index].explained_by) {
@@ -406,7 +414,8 @@ std::vector<Loss> build_loss_findings(const Model& model, const ChangeContext& c
   return losses;
 }
 
-void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model) {
+void mark_uncertain_unless_policy_refuses_losses(std::vector<LossCause>& causes,
+                                                 const Model& model) {
   const bool policy_refuses_losses =
       FindingCollector(model, /*now=*/std::nullopt).is_error(code::change_loses_traces);
   // A policy that refuses losses must do so now. A later repair of the file is compared with the

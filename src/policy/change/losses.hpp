@@ -35,7 +35,7 @@ struct ChangeContext {
   std::string_view config_map = {};  // The name of the updated ConfigMap, if there is one.
   std::string_view release = {};     // The object's Helm release, if it is known.
   // The overrides file was read, so it is known which tenants have an entry in that file.
-  bool sees_all_entries = true;
+  bool was_overrides_file_read = true;
   // Computes the digests that confirm the removal of tenants. It is null unless the request writes
   // the overrides file without tempo.yaml.
   RemovalDigests* removals = nullptr;
@@ -60,6 +60,7 @@ inline constexpr std::string_view unloadable_file_reason =
 //
 // If the policy refuses losses, they stay certain, because this write is the last chance to refuse
 // them. The repair will be compared with the broken file, and will show no loss.
-void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model);
+void mark_uncertain_unless_policy_refuses_losses(std::vector<LossCause>& causes,
+                                                 const Model& model);
 
 }  // namespace tempo_admission::policy

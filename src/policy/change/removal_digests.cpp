@@ -33,7 +33,8 @@ std::string digest_of_entry(const tempo::Tenant& entry) {
 
 }  // namespace
 
-const std::string& RemovalDigests::confirmation_value(const std::vector<std::string>& tenants) {
+const std::string& RemovalDigests::digest_for_removed_tenants(
+    const std::vector<std::string>& tenants) {
   constexpr std::size_t digits = 12;
   std::string& cached_value = cached_values_[tenants];
   if (!cached_value.empty()) return cached_value;

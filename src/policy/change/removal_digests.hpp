@@ -21,7 +21,8 @@ class RemovalDigests {
 
   // Returns a string such as "removal-0123456789ab". The digest covers the stored entries of these
   // tenants and the new entry "*". It depends neither on their formatting nor on tempo.yaml.
-  [[nodiscard]] const std::string& confirmation_value(const std::vector<std::string>& tenants);
+  [[nodiscard]] const std::string& digest_for_removed_tenants(
+      const std::vector<std::string>& tenants);
 
  private:
   const tempo::OverridesJudgement& before_;

@@ -100,8 +100,8 @@ tempo::EffectiveConfig effective_config(tempo::ConfigSources files, const Setup&
 }
 
 // The cost constants in this function are upper bounds, in CPU instructions.
-std::uint64_t estimate_retention_instructions(const tempo::OverridesJudgement* tenants,
-                                              const Setup& setup) {
+std::uint64_t estimate_retention_cpu_cost(const tempo::OverridesJudgement* tenants,
+                                          const Setup& setup) {
   constexpr std::uint64_t config_cost = 2'000'000;
   constexpr std::uint64_t per_tenant = 6000;
   constexpr std::uint64_t per_field = 100;
@@ -128,7 +128,7 @@ RetentionAndStorage collect_retention_and_storage(tempo::ConfigSources files, co
   // The gateway of tempo-operator replaces each tenant's name with an ID, and Tempo stores the
   // traces under that ID. So a new ID puts the old traces out of reach.
   for (const auto& [name, id] : setup.tenant_ids) state.tenant_ids[name].text = id;
-  state.replaced_names = setup.replaced_names();
+  state.tenant_names_replaced_by_gateway = setup.tenant_names_replaced_by_gateway();
   if (!config.has_config() && setup.containers.empty()) {
     // Without tempo.yaml and flags, the backend is unknown for the same reason as the retention.
     const Setting& global_retention = state.of_process;

@@ -46,7 +46,7 @@ struct RetentionAndStorage : tempo::Retentions {
   // stores the traces under the ID. This maps names to IDs.
   std::map<std::string, Setting> tenant_ids = {};
   // The tenant names that the gateway replaces with IDs. Tempo stores no traces under these names.
-  std::set<std::string> replaced_names = {};
+  std::set<std::string> tenant_names_replaced_by_gateway = {};
 };
 
 // Returns the values that Tempo really uses: a flag wins over the files, and the files win over the
@@ -57,8 +57,8 @@ struct RetentionAndStorage : tempo::Retentions {
 
 // Estimates the CPU instructions for finding and comparing all tenants' retentions.
 // `tenants` is the parsed overrides file, or null if there is none.
-[[nodiscard]] std::uint64_t estimate_retention_instructions(
-    const tempo::OverridesJudgement* tenants, const Setup& setup);
+[[nodiscard]] std::uint64_t estimate_retention_cpu_cost(const tempo::OverridesJudgement* tenants,
+                                                        const Setup& setup);
 
 // Collects the settings of one Tempo installation. The parsed files and the setup must outlive the
 // result.

@@ -50,7 +50,8 @@ ValueTemplate read_name_template(const Location& item) {
 }
 
 // Returns one tenant name that the template allows in this namespace.
-std::string example_tenant(const ValueTemplate& name_template, const std::string& namespace_name) {
+std::string make_example_tenant_name(const ValueTemplate& name_template,
+                                     const std::string& namespace_name) {
   std::string name;
   for (const char c : with_namespace(name_template, namespace_name))
     name += c == '*' ? "shop" : std::string(1, c == '?' ? 'x' : c);
@@ -60,8 +61,8 @@ std::string example_tenant(const ValueTemplate& name_template, const std::string
 // Looks for a second namespace, other than `owner`, that may also write this tenant under
 // `name_template`. The template puts the namespace into the tenant's name, so each substring of
 // that name is tried as a namespace.
-std::optional<std::string> find_other_owner(const std::string& tenant, const std::string& owner,
-                                            const ValueTemplate& name_template) {
+std::optional<std::string> find_other_namespace_allowing_tenant(
+    const std::string& tenant, const std::string& owner, const ValueTemplate& name_template) {
   for (std::size_t size = tenant.size(); size > 0; --size)
     for (std::size_t start = 0; start + size <= tenant.size(); ++start) {
       std::string candidate = tenant.substr(start, size);
@@ -83,16 +84,18 @@ struct SharedTenant {
 //
 //   "web-dev"   by the template "team-{{ namespace }}"
 //   "team-web"  by the template "{{ namespace }}-dev"
-std::optional<SharedTenant> find_shared_tenant(const ValueTemplate& name_template,
-                                               const ValueTemplate& other_template) {
+std::optional<SharedTenant> find_tenant_allowed_in_two_namespaces(
+    const ValueTemplate& name_template, const ValueTemplate& other_template) {
   // A glob without {{ namespace }} does not assign its tenants to a particular namespace.
   if (other_template.literal()) return std::nullopt;
   // Instead of trying all namespaces, tries two samples as the first owner: "web", and a name that
   // itself matches `other_template`, such as "web-dev" for "{{ namespace }}-dev".
-  for (const std::string& owner : {std::string("web"), example_tenant(other_template, "web")}) {
+  for (const std::string& owner :
+       {std::string("web"), make_example_tenant_name(other_template, "web")}) {
     if (!has_dns_label_form(owner)) continue;
-    const std::string tenant = example_tenant(name_template, owner);
-    if (const auto other_namespace = find_other_owner(tenant, owner, other_template))
+    const std::string tenant = make_example_tenant_name(name_template, owner);
+    if (const auto other_namespace =
+            find_other_namespace_allowing_tenant(tenant, owner, other_template))
       return SharedTenant{.name = tenant, .owner = owner, .other_owner = *other_namespace};
   }
   return std::nullopt;
@@ -100,12 +103,13 @@ std::optional<SharedTenant> find_shared_tenant(const ValueTemplate& name_templat
 
 // Warns of the first tenant that two namespaces share. Every pair of templates is compared, so the
 // number of templates is capped.
-void warn_of_shared_tenants(const Location& allow, std::span<const ValueTemplate> templates) {
+void warn_if_namespaces_share_a_tenant(const Location& allow,
+                                       std::span<const ValueTemplate> templates) {
   constexpr std::size_t max_compared_templates = 10;
   templates = templates.first(std::min(templates.size(), max_compared_templates));
   for (const ValueTemplate& name_template : templates)
     for (const ValueTemplate& other_template : templates)
-      if (const auto shared = find_shared_tenant(name_template, other_template))
+      if (const auto shared = find_tenant_allowed_in_two_namespaces(name_template, other_template))
         return allow.warning(code::policy_no_effect,
                              "the namespaces " + in_quotes(shared->owner) + " and " +
                                  in_quotes(shared->other_owner) + " could both write the tenant " +
@@ -135,7 +139,7 @@ void read_allowed_names(const Section& tenant_ids, TenantNameRules& names) {
   // Tempo applies the wildcard tenant "*" to unlisted tenants of all namespaces, so no single
   // namespace may configure it.
   names.wildcard = WildcardTenant::forbidden;
-  warn_of_shared_tenants(*allow, names.allow_by_namespace);
+  warn_if_namespaces_share_a_tenant(*allow, names.allow_by_namespace);
 }
 
 }  // namespace tempo_admission::policy

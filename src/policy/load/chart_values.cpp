@@ -41,7 +41,7 @@ constexpr PolicyTree::From with_positions = PolicyTree::From::file;
 constexpr PolicyTree::From without_positions = PolicyTree::From::preset;
 
 // Returns a piece of YAML that is hard-coded in the chart's template.
-const PolicyTree& chart_constant(std::string_view key) {
+const PolicyTree& hard_coded_chart_yaml(std::string_view key) {
   static const auto document =
       yaml::read(
           "head: {apiVersion: tempo-admission.io/v1alpha1, kind: Policy, extends: default}\n"
@@ -54,27 +54,28 @@ const PolicyTree& chart_constant(std::string_view key) {
 
 // Returns the node that the chart renders for a boolean under this key. Helm reads an unquoted
 // `off` as false, so for a mode the chart turns false back into "off".
-yaml::Node rendered_boolean(std::string_view key, bool is_true) {
-  if (is_true) return chart_constant("true").value;
+yaml::Node yaml_node_for_helm_boolean(std::string_view key, bool is_true) {
+  if (is_true) return hard_coded_chart_yaml("true").value;
   const bool is_mode_key = key == "mode" || key.ends_with("Mode");
-  return chart_constant(is_mode_key ? "off" : "false").value;
+  return hard_coded_chart_yaml(is_mode_key ? "off" : "false").value;
 }
 
 // Converts a value to a tree as Helm would read it: with YAML's merge keys (<<) applied, and with
 // words such as yes and no as booleans. `key` is empty for the root and for an item of a list.
-PolicyTree to_helm_tree(const yaml::Value& value, const yaml::Node& key, PolicyTree::From from) {
+PolicyTree to_policy_tree_as_helm_reads_it(const yaml::Value& value, const yaml::Node& key,
+                                           PolicyTree::From from) {
   PolicyTree tree{.key = key, .value = value.source, .from = from, .children = {}};
   if (const bool* is_true = std::get_if<bool>(&value.scalar)) {
     // Replaces the user's spelling, such as `yes`, by a built-in node, such as `true`. That node is
     // not in the user's file, so the position of the original spelling is saved for errors.
-    tree.value = rendered_boolean(tree.name(), *is_true);
+    tree.value = yaml_node_for_helm_boolean(tree.name(), *is_true);
     tree.from = without_positions;
     if (from == with_positions) tree.replaced_word_at = (key ? key : value.source).written_at();
   }
   for (const yaml::Value& item : value.items)
-    tree.children.push_back(to_helm_tree(item, yaml::Node(), from));
+    tree.children.push_back(to_policy_tree_as_helm_reads_it(item, yaml::Node(), from));
   for (const yaml::Member& member : value.members)
-    tree.children.push_back(to_helm_tree(member.value, member.written, from));
+    tree.children.push_back(to_policy_tree_as_helm_reads_it(member.value, member.written, from));
   return tree;
 }
 
@@ -144,7 +145,7 @@ void read_chart_mode(const yaml::Value& chart_values, PolicyOfValues& rendered) 
 }
 
 // Returns the boolean `readConfigMaps.enabled`, or nullopt if it is missing or has another type.
-std::optional<bool> read_config_maps_setting(const yaml::Value& chart_values) {
+std::optional<bool> find_read_config_maps_enabled(const yaml::Value& chart_values) {
   const yaml::Value* section = find_member(chart_values, "readConfigMaps");
   const yaml::Value* enabled = section == nullptr ? nullptr : find_member(*section, "enabled");
   const bool* is_enabled = enabled == nullptr ? nullptr : std::get_if<bool>(&enabled->scalar);
@@ -172,19 +173,20 @@ tl::unexpected<Diagnostic> bad_chart_value(const PolicyTree& value, const std::s
 
 // Merges the settings into the policy, at every depth. Returns false if the policy already has a
 // different value for some setting.
-bool merge_settings(const PolicyTree& settings, PolicyTree& policy) {
+bool merge_settings_unless_conflicting(const PolicyTree& settings, PolicyTree& policy) {
   for (const PolicyTree& setting : settings.children) {
     PolicyTree* existing = policy.find(setting.name());
     if (existing == nullptr)
       policy.children.push_back(setting);
-    else if (existing->value.text() != setting.value.text() || !merge_settings(setting, *existing))
+    else if (existing->value.text() != setting.value.text() ||
+             !merge_settings_unless_conflicting(setting, *existing))
       return false;
   }
   return true;
 }
 
 // Copies one policy value into the policy, or fails if the value cannot be used.
-Result<void, Diagnostic> add_policy_value(const PolicyTree& value, PolicyTree& policy) {
+Result<void, Diagnostic> copy_helm_value_into_policy(const PolicyTree& value, PolicyTree& policy) {
   if (value.name() == "existingConfigMap")
     return bad_chart_value(value, "has the policy; give its policy.yaml instead");
   if (value.name() == "extends")
@@ -203,17 +205,19 @@ Result<void, Diagnostic> add_policy_value(const PolicyTree& value, PolicyTree& p
 }
 
 // Copies the policy values into the policy, and fails if they contradict it.
-Result<void, Diagnostic> add_policy_values(const PolicyTree& policy_values, PolicyTree& policy) {
+Result<void, Diagnostic> copy_helm_values_into_policy(const PolicyTree& policy_values,
+                                                      PolicyTree& policy) {
   for (const PolicyTree& value : policy_values.children) {
     if (!has_content(&value)) continue;
     // These values tell the chart how to build the policy. They are not keys of a policy file.
     if (is_one_of(value.name(), {"preset", "inline", "valuesSecret", "refuseLosses"})) continue;
-    if (auto added = add_policy_value(value, policy); !added) return added;
+    if (auto added = copy_helm_value_into_policy(value, policy); !added) return added;
   }
   // `refuseLosses` is shorthand for `lossMode: enforce` plus `severity: {change/loses-traces:
   // error}`.
   if (const PolicyTree* value = policy_values.find("refuseLosses");
-      has_content(value) && !merge_settings(chart_constant("refuseLosses"), policy))
+      has_content(value) &&
+      !merge_settings_unless_conflicting(hard_coded_chart_yaml("refuseLosses"), policy))
     return bad_chart_value(
         *value, "contradicts the policy's lossMode or its severity of change/loses-traces");
   if (policy_values.text_of("preset") == "recommended" &&
@@ -227,10 +231,10 @@ Result<void, Diagnostic> add_policy_values(const PolicyTree& policy_values, Poli
 // `policy`. Positions in the result map back to the values file.
 Result<PolicyOfValues, Diagnostic> policy_from_preset(const PolicyTree& policy_values,
                                                       const yaml::Limits& limits) {
-  PolicyTree policy = chart_constant("head");
+  PolicyTree policy = hard_coded_chart_yaml("head");
   if (const PolicyTree* preset = policy_values.find("preset"); has_content(preset))
     policy.find("extends")->value = preset->value;
-  return add_policy_values(policy_values, policy).map([&] {
+  return copy_helm_values_into_policy(policy_values, policy).map([&] {
     return PolicyOfValues{.flat =
                               FlatPolicy(policy, policy_values.value.position(), limits.max_bytes)};
   });
@@ -250,7 +254,7 @@ Result<PolicyOfValues, Diagnostic> policy_from_inline(const PolicyTree& policy_v
       document->more_documents())
     return bad_chart_value(inline_entry, "must be the text of one policy file");
   PolicyTree policy = tree_of(document->root(), with_positions);
-  return add_policy_values(policy_values, policy).map([&] {
+  return copy_helm_values_into_policy(policy_values, policy).map([&] {
     return PolicyOfValues{.flat = FlatPolicy(policy, {.line = 1, .column = 1}, limits.max_bytes),
                           .lines_before = inline_entry.key.position().line};
   });
@@ -258,11 +262,13 @@ Result<PolicyOfValues, Diagnostic> policy_from_inline(const PolicyTree& policy_v
 
 Result<PolicyOfValues, Diagnostic> policy_from_inline_or_preset(const yaml::Value& policy_values,
                                                                 const yaml::Limits& limits) {
-  const PolicyTree tree = to_helm_tree(policy_values, yaml::Node(), with_positions);
+  const PolicyTree tree =
+      to_policy_tree_as_helm_reads_it(policy_values, yaml::Node(), with_positions);
   if (!has_content(tree.find("inline"))) return policy_from_preset(tree, limits);
   // Positions in an inline policy count from the start of its string, and must not be mixed with
   // positions in the values file. So the Helm values are converted again, without positions.
-  return policy_from_inline(to_helm_tree(policy_values, yaml::Node(), without_positions), limits);
+  return policy_from_inline(
+      to_policy_tree_as_helm_reads_it(policy_values, yaml::Node(), without_positions), limits);
 }
 
 Result<PolicyOfValues, Diagnostic> render_policy_from_values(const yaml::Value& chart_values,
@@ -272,7 +278,7 @@ Result<PolicyOfValues, Diagnostic> render_policy_from_values(const yaml::Value& 
   rendered->warnings = find_misplaced_policy_keys(chart_values);
   warn_of_values_refused_by_helm(*find_member(chart_values, "policy"), rendered->warnings);
   read_chart_mode(chart_values, *rendered);
-  rendered->chart.reads_config_maps = read_config_maps_setting(chart_values);
+  rendered->chart.reads_config_maps = find_read_config_maps_enabled(chart_values);
   rendered->chart.selectors = list_configured_selectors(chart_values);
   return rendered;
 }
@@ -326,7 +332,8 @@ Result<PolicyOfValues, Diagnostic> policy_of_merged_values(const std::vector<yam
     if (!chart_values) return tl::unexpected(chart_values.error());
     merge_as_helm(*chart_values, merged);
     if (const yaml::Value* policy = find_member(*chart_values, "policy"))
-      policy_per_file.push_back(to_helm_tree(*policy, yaml::Node(), with_positions));
+      policy_per_file.push_back(
+          to_policy_tree_as_helm_reads_it(*policy, yaml::Node(), with_positions));
   }
   if (find_chart_values(merged) != &merged)
     return tl::unexpected(diagnostic(
@@ -335,7 +342,7 @@ Result<PolicyOfValues, Diagnostic> policy_of_merged_values(const std::vector<yam
   auto rendered = render_policy_from_values(merged, limits);
   if (!rendered) return rendered;
   const PolicyTree merged_policy =
-      to_helm_tree(*find_member(merged, "policy"), yaml::Node(), with_positions);
+      to_policy_tree_as_helm_reads_it(*find_member(merged, "policy"), yaml::Node(), with_positions);
   for (const PolicyTree& earlier : policy_per_file)
     warn_of_dropped_values(earlier, merged_policy, rendered->warnings);
   return rendered;

@@ -62,72 +62,72 @@ bool is_covered_by(const PolicyTree& earlier, const PolicyTree& later) {
 // In Helm, a list in a later values file replaces the list in an earlier file. This class compares
 // the two lists, and warns about dropped items. In each method, the first argument comes from the
 // earlier file, and `later` is its counterpart in the later file, or null.
-class ReplacedListComparison {
+class DroppedListItemFinder {
  public:
-  ReplacedListComparison(std::string path, Diagnostics& warnings)
+  DroppedListItemFinder(std::string path, Diagnostics& warnings)
       : path_(std::move(path)), warnings_(warnings) {}
 
   void compare(const PolicyTree& list, const PolicyTree* later) {
-    if (path_ == "retention") return compare_limits(list, later);
+    if (path_ == "retention") return warn_of_dropped_limits(list, later);
     if (!is_one_of(path_, {"services", "tenants", "configs"}))
-      return compare_items(list, later, "");
+      return warn_of_dropped_items(list, later, "");
     for (const PolicyTree& rule : list.children)
-      compare_rule(rule, find_item(later, [&](const PolicyTree& other) {
-                     return other.text_of("name") == rule.text_of("name");
-                   }));
+      warn_of_dropped_rule_settings(rule, find_item(later, [&](const PolicyTree& other) {
+                                      return other.text_of("name") == rule.text_of("name");
+                                    }));
   }
 
  private:
   // Warns about each item of `list` that is missing from `later`. For a nested list, `owner_suffix`
   // tells the user where the list is, for example " in 'except' of rule 'overrides'".
-  void compare_items(const PolicyTree& list, const PolicyTree* later,
-                     const std::string& owner_suffix) {
+  void warn_of_dropped_items(const PolicyTree& list, const PolicyTree* later,
+                             const std::string& owner_suffix) {
     for (const PolicyTree& item : list.children)
       if (find_item(later, std::bind_front(is_covered_by, std::cref(item))) == nullptr)
-        warn_of_dropped(item, "the entry " + flow_text(item) + owner_suffix);
+        add_dropped_item_warning(item, "the entry " + flow_text(item) + owner_suffix);
   }
 
   // Warns about items that are dropped from any list nested in `entry`, which is one key of a rule
   // or of a limit.
-  void compare_inner_lists(const PolicyTree& entry, const PolicyTree* later,
-                           const std::string& title) {
+  void warn_of_dropped_nested_items(const PolicyTree& entry, const PolicyTree* later,
+                                    const std::string& title) {
     // Replacing the list of `forbidden` values by `true` drops nothing: it forbids every value.
     const bool has_become_scalar = later != nullptr && later->is(yaml::NodeKind::scalar);
     if (entry.is(yaml::NodeKind::sequence) && !has_become_scalar)
-      compare_items(entry, later, " in " + in_quotes(entry.name()) + " of " + title);
+      warn_of_dropped_items(entry, later, " in " + in_quotes(entry.name()) + " of " + title);
     if (!entry.is(yaml::NodeKind::mapping)) return;
     for (const PolicyTree& child : entry.children)
-      compare_inner_lists(child, find_entry_or_null(later, child.name()), title);
+      warn_of_dropped_nested_items(child, find_entry_or_null(later, child.name()), title);
   }
 
-  void compare_limits(const PolicyTree& limits, const PolicyTree* later) {
+  void warn_of_dropped_limits(const PolicyTree& limits, const PolicyTree* later) {
     for (const PolicyTree& limit : limits.children) {
       const PolicyTree* successor =
           find_item(later, std::bind_front(is_superseded_by, std::cref(limit)));
       if (successor == nullptr) {
-        warn_of_dropped(limit, "the limit " + flow_text(limit));
+        add_dropped_item_warning(limit, "the limit " + flow_text(limit));
         continue;
       }
       for (const PolicyTree& entry : limit.children)
-        compare_inner_lists(entry, successor->find(entry.name()), "this limit");
+        warn_of_dropped_nested_items(entry, successor->find(entry.name()), "this limit");
     }
   }
 
-  void compare_rule(const PolicyTree& rule, const PolicyTree* later) {
+  void warn_of_dropped_rule_settings(const PolicyTree& rule, const PolicyTree* later) {
     const std::string title = "rule " + in_quotes(rule.text_of("name"));
-    if (later == nullptr) warn_of_dropped(rule, "your " + title);
+    if (later == nullptr) add_dropped_item_warning(rule, "your " + title);
     for (const PolicyTree& entry : rule.children) {
       const PolicyTree* successor = find_entry_or_null(later, entry.name());
       if (entry.name() == "limits")
-        compare_limits(entry, successor);
+        warn_of_dropped_limits(entry, successor);
       else if (successor != nullptr)
-        compare_inner_lists(entry, successor, title);
+        warn_of_dropped_nested_items(entry, successor, title);
       else if (later != nullptr)
-        warn_of_dropped(rule, in_quotes(entry.name()) + " of " + title);
+        add_dropped_item_warning(rule, in_quotes(entry.name()) + " of " + title);
     }
   }
 
-  void warn_of_dropped(const PolicyTree& item, const std::string& subject) {
+  void add_dropped_item_warning(const PolicyTree& item, const std::string& subject) {
     warnings_.push_back(diagnostic(
         code::policy_no_effect, item.value.position(),
         subject + " is dropped, because a later file replaces the list " + in_quotes(path_),
@@ -140,14 +140,15 @@ class ReplacedListComparison {
 
 // Walks down through nested mappings, which Helm merges, and checks each list for dropped items.
 // `prefix` is the path so far, such as "exempt.", or "" at the top.
-void compare_mappings(const PolicyTree& earlier, const PolicyTree* merged,
-                      const std::string& prefix, Diagnostics& warnings) {
+void warn_of_dropped_items_below_mapping(const PolicyTree& earlier, const PolicyTree* merged,
+                                         const std::string& prefix, Diagnostics& warnings) {
   for (const PolicyTree& entry : earlier.children) {
     const std::string path = prefix + std::string(entry.name());
     const PolicyTree* later = find_entry_or_null(merged, entry.name());
     if (entry.is(yaml::NodeKind::sequence))
-      ReplacedListComparison(path, warnings).compare(entry, later);
-    if (entry.is(yaml::NodeKind::mapping)) compare_mappings(entry, later, path + '.', warnings);
+      DroppedListItemFinder(path, warnings).compare(entry, later);
+    if (entry.is(yaml::NodeKind::mapping))
+      warn_of_dropped_items_below_mapping(entry, later, path + '.', warnings);
   }
 }
 
@@ -155,7 +156,7 @@ void compare_mappings(const PolicyTree& earlier, const PolicyTree* merged,
 
 void warn_of_dropped_values(const PolicyTree& earlier, const PolicyTree& merged,
                             Diagnostics& warnings) {
-  compare_mappings(earlier, &merged, "", warnings);
+  warn_of_dropped_items_below_mapping(earlier, &merged, "", warnings);
 }
 
 }  // namespace tempo_admission::policy

@@ -61,24 +61,24 @@ Globs star_if_empty(const Globs& globs) {
 
 // Returns a phrase, such as " above the maximum", for how the tenant defaults in tempo.yaml can
 // violate the policy's limit. `min` is never mentioned, because it does not apply to the defaults.
-std::string describe_defaults_violation(const Limit& limit) {
+std::string describe_how_defaults_violate_limit(const Limit& limit) {
   if (!limit.max) return " not as allowed";
   return limit.listed_values() == 0 ? " above the maximum" : " above the maximum or not as allowed";
 }
 
 // Describes where the policy's rules check one of Tempo's files. Checks such as the one for lost
 // traces run only there, and the policy's summary must not claim that they run everywhere.
-struct FileCoverage {
+struct FileCheckCoverage {
   Globs namespaces = every_namespace;
   bool is_partial = false;     // A rule may skip some updates even in these namespaces.
   std::string only_file = {};  // If set, the summary says that only this file is checked.
 
-  [[nodiscard]] std::string row_suffix() const {
+  [[nodiscard]] std::string describe_scope_for_summary() const {
     const std::string in_file = only_file.empty() ? "" : ", in " + only_file;
     return in_file + (is_partial ? ", only where a rule selects the file" : "");
   }
 
-  friend bool operator==(const FileCoverage&, const FileCoverage&) = default;
+  friend bool operator==(const FileCheckCoverage&, const FileCheckCoverage&) = default;
 };
 
 // Returns whether the filter may skip some updates even in the namespaces that it selects. The
@@ -90,7 +90,7 @@ bool may_skip_updates(const ObjectFilter& filter) {
 }
 
 // Returns where the rules check files of this format, or nullopt if no rule does.
-std::optional<FileCoverage> find_file_coverage(TextFormat format, const Model& model) {
+std::optional<FileCheckCoverage> find_where_file_is_checked(TextFormat format, const Model& model) {
   Globs fully_checked;
   Globs partly_checked;
   for (const TextRule& rule : model.texts) {
@@ -100,21 +100,22 @@ std::optional<FileCoverage> find_file_coverage(TextFormat format, const Model& m
   }
   if (fully_checked.empty() && partly_checked.empty()) return std::nullopt;
   if (is_one_of("*", fully_checked))
-    return FileCoverage{.namespaces = every_namespace, .is_partial = false};
+    return FileCheckCoverage{.namespaces = every_namespace, .is_partial = false};
   if (is_one_of("*", partly_checked))
-    return FileCoverage{.namespaces = every_namespace, .is_partial = true};
+    return FileCheckCoverage{.namespaces = every_namespace, .is_partial = true};
   Globs namespaces = std::move(fully_checked);
   namespaces.insert(namespaces.end(), partly_checked.begin(), partly_checked.end());
-  return FileCoverage{.namespaces = std::move(namespaces), .is_partial = !partly_checked.empty()};
+  return FileCheckCoverage{.namespaces = std::move(namespaces),
+                           .is_partial = !partly_checked.empty()};
 }
 
 // Returns where the policy checks each of Tempo's two files, the overrides file and tempo.yaml. An
 // unchecked file gets no entry. If both are checked in the same places, they share one entry.
-std::vector<FileCoverage> find_all_file_coverages(const Model& model) {
-  auto overrides = find_file_coverage(TextFormat::overrides, model);
-  auto config = find_file_coverage(TextFormat::config, model);
+std::vector<FileCheckCoverage> find_where_tempo_files_are_checked(const Model& model) {
+  auto overrides = find_where_file_is_checked(TextFormat::overrides, model);
+  auto config = find_where_file_is_checked(TextFormat::config, model);
   if (overrides && overrides == config) return {*overrides};
-  std::vector<FileCoverage> coverages;
+  std::vector<FileCheckCoverage> coverages;
   if (overrides) {
     overrides->only_file = "the tenants";
     coverages.push_back(*overrides);
@@ -142,7 +143,7 @@ std::optional<Globs> intersect_globs(const Globs& outer, const Globs& inner) {
 // Returns the strictest mode that `namespaceModes` allows in each namespace, as entries of one glob
 // each. The first match decides, so a glob that earlier globs cover is dropped. A final entry "*"
 // allows `enforce` in all remaining namespaces.
-std::vector<NamespaceMode> namespace_ceilings_of(const Model& model) {
+std::vector<NamespaceMode> list_max_modes_by_namespace(const Model& model) {
   std::vector<NamespaceMode> ceilings;
   Globs earlier_globs;
   for (const NamespaceMode& entry : model.namespace_modes)
@@ -166,8 +167,9 @@ using NamespacesByMode = std::map<Mode, Globs, std::greater<>>;
 //   shop                             shop
 //   *          *-dev                 all others
 //   team-*     *-dev within team-*   other team-*
-void split_by_mode(const std::string& glob, Mode mode, const std::vector<NamespaceMode>& ceilings,
-                   NamespacesByMode& namespaces_by_mode) {
+void group_namespaces_by_effective_mode(const std::string& glob, Mode mode,
+                                        const std::vector<NamespaceMode>& ceilings,
+                                        NamespacesByMode& namespaces_by_mode) {
   const Globs selected{glob};
   std::string remainder = glob;  // The summary's name for the namespaces that have no mode yet.
   for (const NamespaceMode& ceiling : ceilings) {
@@ -194,25 +196,27 @@ struct RefusalGroup {
 
 // Builds the rows of a policy's summary. A rule gets one row for each mode that it has in some
 // namespace.
-class EffectList {
+class PolicySummaryBuilder {
  public:
-  EffectList(const Model& model, std::chrono::sys_seconds now)
-      : model_(model), now_(now), ceilings_(namespace_ceilings_of(model)) {}
+  PolicySummaryBuilder(const Model& model, std::chrono::sys_seconds now)
+      : model_(model), now_(now), ceilings_(list_max_modes_by_namespace(model)) {}
 
   std::vector<PolicyEffect> rows() && {
-    for (const ServiceRule& rule : model_.services) add_service_rule_rows(rule);
+    for (const ServiceRule& rule : model_.services) summarize_service_rule(rule);
     // `rule_names` lists the rules for Services first, and then the rules for files (`texts`).
     for (std::size_t i = 0; i < model_.texts.size(); ++i)
-      add_text_rule_rows(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
+      summarize_file_rule(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
     // The checks of retention and of lost traces belong to no rule.
-    const std::vector<FileCoverage> coverages = find_all_file_coverages(model_);
+    const std::vector<FileCheckCoverage> coverages = find_where_tempo_files_are_checked(model_);
     for (const Limit& limit : model_.retention)
-      for (const FileCoverage& coverage : coverages)
-        add_limit_rows("retention", /*rule=*/nullptr, coverage, limit);
-    for (const FileCoverage& coverage : coverages) add_loss_rows(model_.loss_mode, coverage);
-    if (coverages.empty()) add_loss_rows(Mode::off, FileCoverage());
-    add_rollout_rows("workloads", "a workload that would not start, given --read-configmaps");
-    add_rollout_rows("operator", "a bad TempoStack or TempoMonolithic");
+      for (const FileCheckCoverage& coverage : coverages)
+        summarize_policy_limit("retention", /*rule=*/nullptr, coverage, limit);
+    for (const FileCheckCoverage& coverage : coverages)
+      summarize_trace_loss_check(model_.loss_mode, coverage);
+    if (coverages.empty()) summarize_trace_loss_check(Mode::off, FileCheckCoverage());
+    summarize_workload_or_operator_rule("workloads",
+                                        "a workload that would not start, given --read-configmaps");
+    summarize_workload_or_operator_rule("operator", "a bad TempoStack or TempoMonolithic");
     return std::move(effects_);
   }
 
@@ -222,7 +226,7 @@ class EffectList {
     return FindingCollector(model_, now_).is_error(info);
   }
 
-  [[nodiscard]] Mode ceiling_by_severity(const FindingInfo& info) const {
+  [[nodiscard]] Mode max_mode_for_finding_severity(const FindingInfo& info) const {
     return is_error(info) ? Mode::enforce : Mode::warn;
   }
 
@@ -234,7 +238,8 @@ class EffectList {
     for (const std::string& glob : star_if_empty(namespaces)) {
       const Globs& exempt = model_.exempt.namespaces;
       const bool is_glob_exempt = !exempt.empty() && includes(exempt, {glob});
-      split_by_mode(glob, is_glob_exempt ? Mode::off : mode, ceilings_, namespaces_by_mode);
+      group_namespaces_by_effective_mode(glob, is_glob_exempt ? Mode::off : mode, ceilings_,
+                                         namespaces_by_mode);
     }
     // If the mode is the same everywhere, the row lists the namespaces without splitting them.
     if (namespaces_by_mode.size() == 1)
@@ -247,7 +252,7 @@ class EffectList {
                                     ' ' + description});
   }
 
-  void add_service_rule_rows(const ServiceRule& rule) {
+  void summarize_service_rule(const ServiceRule& rule) {
     const std::string name = "services/" + rule.name;
     const Globs& namespaces = rule.filter.namespaces;
     std::vector<std::string> keys;
@@ -257,7 +262,7 @@ class EffectList {
     // Only the explanation is needed, such as ", only on CREATE". A rule for Services always checks
     // CREATE or UPDATE, so its `operations` cannot turn it off.
     const std::string operations_suffix =
-        weakening_by_operations(write_operations, rule.filter).explanation;
+        compute_weakening_by_skipped_operations(write_operations, rule.filter).explanation;
     // Every selected Service is checked for mistakes in well-known annotations, such as those of
     // Prometheus. For a rule that adds no annotation, that check is the only effect.
     if (keys.empty())
@@ -276,16 +281,16 @@ class EffectList {
       refusals.push_back({.finding = &code::service_missing_annotation,
                           .what = "a Service that was not patched",
                           .operations = write_operations});
-    add_refusal_rows(name, rule, refusals);
+    summarize_refused_writes(name, rule, refusals);
   }
 
-  void add_text_rule_rows(const TextRule& rule, std::string_view section) {
+  void summarize_file_rule(const TextRule& rule, std::string_view section) {
     const std::string name = std::string(section) + '/' + rule.name;
     const Globs& namespaces = rule.filter.namespaces;
     // If the rule's `operations` has only DELETE, the rule never checks a new file. `ceiling` is
     // then `off`, and the row shows the rule as off.
     const auto [ceiling, operations_suffix] =
-        weakening_by_operations(write_operations, rule.filter);
+        compute_weakening_by_skipped_operations(write_operations, rule.filter);
     add_rows(
         name, under_ceiling(rule.mode, ceiling), namespaces, refusal_verbs,
         "a bad " + first_few(rule.keys, max_listed_names) +
@@ -293,15 +298,15 @@ class EffectList {
                                        : " in " + first_few(rule.filter.names, max_listed_names)) +
             operations_suffix);
     for (const Limit& limit : rule.limits)
-      add_limit_rows(name, &rule, {.namespaces = namespaces}, limit);
-    if (rule.format == TextFormat::overrides) add_rows_for_limited_defaults(name, rule);
-    add_refusal_rows(name, rule, refusals_of_names(rule));
-    add_refusal_rows(name, rule, refusals_of_changes(rule));
+      summarize_policy_limit(name, &rule, {.namespaces = namespaces}, limit);
+    if (rule.format == TextFormat::overrides) summarize_limits_on_tenant_defaults(name, rule);
+    summarize_refused_writes(name, rule, refusals_of_names(rule));
+    summarize_refused_writes(name, rule, refusals_of_tenant_changes(rule));
   }
 
   // Adds rows for the policy's limits on tenants that also restrict the tenant defaults in
   // tempo.yaml. Limits with the same mode and namespaces share a row.
-  void add_rows_for_limited_defaults(const std::string& name, const TextRule& rule) {
+  void summarize_limits_on_tenant_defaults(const std::string& name, const TextRule& rule) {
     using ModeAndNamespaces = std::pair<Mode, Globs>;
     std::map<ModeAndNamespaces, std::vector<std::string>> fields_by_row;
     for (const Limit& limit : rule.limits) {
@@ -315,54 +320,55 @@ class EffectList {
       const Mode mode = under_ceiling(limit.mode, rule.mode);
       if (namespaces && mode != Mode::off)
         fields_by_row[{mode, *namespaces}].push_back(limit.path +
-                                                     describe_defaults_violation(limit));
+                                                     describe_how_defaults_violate_limit(limit));
     }
     for (const auto& [row, fields] : fields_by_row)
-      add_rows_for_default_fields(name, rule, row.first, row.second, fields);
+      summarize_restricted_default_fields(name, rule, row.first, row.second, fields);
   }
 
   // Adds the rows that say that the tenant defaults for `fields` are restricted. The defaults are
   // in tempo.yaml, so they are restricted only in those `limit_namespaces` where a rule checks that
   // file.
-  void add_rows_for_default_fields(const std::string& name, const TextRule& rule, Mode mode,
-                                   const Globs& limit_namespaces,
-                                   const std::vector<std::string>& fields) {
+  void summarize_restricted_default_fields(const std::string& name, const TextRule& rule, Mode mode,
+                                           const Globs& limit_namespaces,
+                                           const std::vector<std::string>& fields) {
     const FindingInfo& violation = code::configmap_defaults_above_limit;
-    const auto coverage = find_file_coverage(TextFormat::config, model_);
+    const auto coverage = find_where_file_is_checked(TextFormat::config, model_);
     const auto checked_namespaces =
         coverage ? intersect_globs(coverage->namespaces, limit_namespaces) : std::nullopt;
     const Globs namespaces = checked_namespaces.value_or(limit_namespaces);
     // Defaults that violate a limit only cause a warning, unless the policy raises that finding to
-    // an error. weakening_of() ignores a finding's built-in severity, so the mode is lowered here.
-    const Mode ceiling = checked_namespaces ? ceiling_by_severity(violation) : Mode::off;
-    const Weakening weakening =
-        weakening_of({.finding = &violation, .what = "", .operations = write_operations},
-                     {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
+    // an error. compute_refusal_weakening() ignores a finding's built-in severity, so the mode is
+    // lowered here.
+    const Mode ceiling = checked_namespaces ? max_mode_for_finding_severity(violation) : Mode::off;
+    const Weakening weakening = compute_refusal_weakening(
+        {.finding = &violation, .what = "", .operations = write_operations},
+        {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
     add_rows(name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusal_verbs,
              "defaults with " + first_few(fields, max_listed_names) +
-                 (coverage && checked_namespaces ? coverage->row_suffix()
+                 (coverage && checked_namespaces ? coverage->describe_scope_for_summary()
                                                  : ", because no rule checks tempo.yaml") +
                  weakening.explanation);
   }
 
   // Adds the summary's rows for each kind of write that the rule refuses. A row also mentions the
   // suppressions that apply in the rule's namespaces, and any operations that the rule skips.
-  void add_refusal_rows(const std::string& name, const Rule& rule,
-                        const std::vector<Refusal>& refusals) {
+  void summarize_refused_writes(const std::string& name, const Rule& rule,
+                                const std::vector<Refusal>& refusals) {
     const RefusalScope scope{.filter = &rule.filter, .namespaces = rule.filter.namespaces};
     for (const Refusal& refusal : refusals) {
-      const auto [ceiling, explanation] = weakening_of(refusal, scope, model_, now_);
+      const auto [ceiling, explanation] = compute_refusal_weakening(refusal, scope, model_, now_);
       add_rows(name, under_ceiling(rule.mode, ceiling), scope.namespaces, refusal_verbs,
                refusal.what + explanation);
     }
   }
 
-  [[nodiscard]] std::vector<RefusalGroup> group_by_weakening(const std::vector<Refusal>& refusals,
-                                                             const RefusalScope& scope) const {
+  [[nodiscard]] std::vector<RefusalGroup> group_equally_weakened_refusals(
+      const std::vector<Refusal>& refusals, const RefusalScope& scope) const {
     std::vector<RefusalGroup> groups;
     Weakening previous;
     for (const Refusal& refusal : refusals) {
-      const Weakening weakening = weakening_of(refusal, scope, model_, now_);
+      const Weakening weakening = compute_refusal_weakening(refusal, scope, model_, now_);
       const bool is_like_previous = weakening == previous;
       previous = weakening;
       // Leaves out a refusal that follows from the previous one. For example, refusing values
@@ -378,8 +384,8 @@ class EffectList {
 
   // Adds the rows of one limit. `coverage` describes where its files are checked. `rule` is null
   // for a limit in the policy's section `retention`, which belongs to no rule.
-  void add_limit_rows(const std::string& name, const Rule* rule, const FileCoverage& coverage,
-                      const Limit& limit) {
+  void summarize_policy_limit(const std::string& name, const Rule* rule,
+                              const FileCheckCoverage& coverage, const Limit& limit) {
     const auto checked_namespaces = intersect_globs(coverage.namespaces, limit.namespaces);
     const bool has_expired = is_past(limit.until, now_);
     const Mode configured_mode =
@@ -393,12 +399,13 @@ class EffectList {
     // mode `off`, so only the verb for `off` is given.
     constexpr Verbs expired_verbs{"has ended: the exception for"};
     const std::size_t first_new_row = effects_.size();
-    for (const auto& [weakening, descriptions] : group_by_weakening(refusals_of(limit), scope))
+    for (const auto& [weakening, descriptions] :
+         group_equally_weakened_refusals(refusals_of(limit), scope))
       add_rows(name, under_ceiling(mode, weakening.ceiling), scope.namespaces,
                has_expired ? expired_verbs : refusal_verbs,
                (limit.allowed_fields.empty() ? limit.path : "a field") + ' ' +
                    joined(descriptions, " or ") + describe_scope_and_expiry(limit) +
-                   coverage.row_suffix() + weakening.explanation);
+                   coverage.describe_scope_for_summary() + weakening.explanation);
     for (PolicyEffect& row : std::span(effects_).subspan(first_new_row))
       if (row.mode != Mode::off)
         row.limit = summarize_limit(limit) + describe_scope_and_expiry(limit);
@@ -406,27 +413,29 @@ class EffectList {
 
   // Adds the rows for updates that would make Tempo lose traces. Updates with an unknown effect get
   // rows too, if the policy makes them an error.
-  void add_loss_rows(Mode mode, const FileCoverage& coverage) {
+  void summarize_trace_loss_check(Mode mode, const FileCheckCoverage& coverage) {
     const auto weakening_for = [&](const FindingInfo& info) {
-      return weakening_by_suppressions(info, {.namespaces = coverage.namespaces}, model_, now_);
+      return compute_weakening_by_suppressions(info, {.namespaces = coverage.namespaces}, model_,
+                                               now_);
     };
     const Weakening loss_weakening = weakening_for(code::change_loses_traces);
-    const Mode ceiling = ceiling_by_severity(code::change_loses_traces);
+    const Mode ceiling = max_mode_for_finding_severity(code::change_loses_traces);
     add_rows("losses", std::min({mode, ceiling, loss_weakening.ceiling}), coverage.namespaces,
              refusal_verbs,
              std::string("an update that loses traces") +
                  (model_.has_strict_updates ? ", or cannot be shown to be harmless" : "") +
-                 coverage.row_suffix() + loss_weakening.explanation);
+                 coverage.describe_scope_for_summary() + loss_weakening.explanation);
     if (!is_error(code::change_not_known)) return;
     const Weakening unknown_weakening = weakening_for(code::change_not_known);
     add_rows("losses", under_ceiling(mode, unknown_weakening.ceiling), coverage.namespaces,
              refusal_verbs,
-             "an update whose effect is not known" + coverage.row_suffix() +
+             "an update whose effect is not known" + coverage.describe_scope_for_summary() +
                  unknown_weakening.explanation);
   }
 
   // Adds the rows of the built-in rule for workloads, or for the Tempo Operator's resources.
-  void add_rollout_rows(const std::string& name, const std::string& description) {
+  void summarize_workload_or_operator_rule(const std::string& name,
+                                           const std::string& description) {
     const auto rule = std::ranges::find(model_.rollouts, name, &Rule::name);
     const Mode mode = rule == model_.rollouts.end() ? Mode::off : rule->mode;
     // Lost traces are detected only through the rules for files (`texts`), so without such rules
@@ -449,7 +458,7 @@ class EffectList {
 }  // namespace
 
 std::vector<PolicyEffect> effects_of(const Policy& policy, std::chrono::sys_seconds now) {
-  return EffectList(policy.model(), now).rows();
+  return PolicySummaryBuilder(policy.model(), now).rows();
 }
 
 // Returns the Helm charts whose objects some active rule treats as Tempo's, even if the objects

@@ -25,25 +25,25 @@ namespace {
 
 constexpr auto rule_sections = std::to_array<std::string_view>({"services", "tenants", "configs"});
 
-bool is_inherited(const PolicyTree& tree) {
+bool comes_from_preset(const PolicyTree& tree) {
   return tree.from == PolicyTree::From::preset;
 }
 
 // Returns whether the file's items are added to the preset's list, instead of replacing it.
-bool appends_to_inherited(const PolicyTree& list, std::string_view parent) {
+bool is_appended_to_preset_list(const PolicyTree& list, std::string_view parent) {
   return list.name() == "limits" || list.name() == "suppressions" || parent == "exempt";
 }
 
 // Returns whether the rule specifies the files to check in a ConfigMap. `key` and `keys` are two
 // spellings of that setting.
-bool has_key_or_keys(const PolicyTree& rule) {
+bool specifies_config_map_keys(const PolicyTree& rule) {
   return rule.find("key") != nullptr || rule.find("keys") != nullptr;
 }
 
 // A rule selects objects by their labels, or else by the names of a ConfigMap and of a file in it.
 bool has_selection_criteria(const PolicyTree& rule) {
   return rule.find("selector") != nullptr ||
-         (rule.find("names") != nullptr && has_key_or_keys(rule));
+         (rule.find("names") != nullptr && specifies_config_map_keys(rule));
 }
 
 // Merges the user's policy file into a preset, and reports settings that cannot take effect.
@@ -55,7 +55,7 @@ class PresetMerger {
   // the enclosing mapping, and `depth` is 1 for a key at the top of the policy.
   void merge(PolicyTree& inherited, PolicyTree from_file, std::string_view parent, int depth) {
     const bool has_rules = depth == 1 && is_one_of(from_file.name(), rule_sections);
-    const bool is_appendable = has_rules || appends_to_inherited(from_file, parent);
+    const bool is_appendable = has_rules || is_appended_to_preset_list(from_file, parent);
     // A key without a value, such as a bare `limits:`, adds nothing and keeps the preset's items.
     if (is_left_empty(from_file.value) && is_appendable) return;
     const bool is_list = from_file.is(yaml::NodeKind::sequence);
@@ -92,7 +92,7 @@ class PresetMerger {
   // user wrote a key twice, the second entry is appended, so that the loader reports the duplicate.
   void merge_entry(PolicyTree& mapping, PolicyTree entry, int depth) {
     auto* const existing = mapping.find(entry.name());
-    if (existing != nullptr && is_inherited(*existing))
+    if (existing != nullptr && comes_from_preset(*existing))
       merge(*existing, std::move(entry), mapping.name(), depth);
     else
       mapping.children.push_back(std::move(entry));
@@ -101,7 +101,7 @@ class PresetMerger {
   // Appends the user's item to the list, and removes any equal scalar that came from the preset.
   static void append_item(PolicyTree& list, PolicyTree item) {
     const auto is_same = [&](const PolicyTree& other) {
-      return is_inherited(other) && other.is(yaml::NodeKind::scalar) &&
+      return comes_from_preset(other) && other.is(yaml::NodeKind::scalar) &&
              other.value.text() == item.value.text();
     };
     std::erase_if(list.children, is_same);
@@ -114,7 +114,7 @@ class PresetMerger {
     const auto existing = std::ranges::find_if(
         section.children, [&](const PolicyTree& other) { return other.text_of("name") == name; });
     const bool is_name_taken = existing != section.children.end();
-    if (!is_name_taken || !is_inherited(*existing)) {
+    if (!is_name_taken || !comes_from_preset(*existing)) {
       // Only a missing selector is reported here. The loader reports a missing or duplicate name.
       if (!name.empty() && !has_selection_criteria(rule)) {
         if (!is_name_taken) report_missing_selector(section, rule);
@@ -124,9 +124,9 @@ class PresetMerger {
       section.children.push_back(std::move(rule));
       return;
     }
-    warn_of_inherited_labels(*existing, rule);
+    warn_if_selector_omits_preset_labels(*existing, rule);
     // A `key` in the file also replaces an inherited `keys`, and vice versa.
-    if (has_key_or_keys(rule))
+    if (specifies_config_map_keys(rule))
       std::erase_if(existing->children, [](const PolicyTree& entry) {
         return entry.name() == "key" || entry.name() == "keys";
       });
@@ -136,7 +136,8 @@ class PresetMerger {
   // Warns if the user's selector lists only some of the built-in rule's labels. Selectors are
   // merged by key, so the omitted labels are still required. The user probably intended a separate
   // rule, and chose a built-in rule's name by chance.
-  void warn_of_inherited_labels(const PolicyTree& inherited, const PolicyTree& from_file) {
+  void warn_if_selector_omits_preset_labels(const PolicyTree& inherited,
+                                            const PolicyTree& from_file) {
     const PolicyTree* selector = from_file.find("selector");
     const PolicyTree* labels = selector == nullptr ? nullptr : selector->find("matchLabels");
     if (labels == nullptr || labels->children.empty() || selector->children.size() > 1) return;
@@ -191,7 +192,7 @@ bool is_off(const PolicyTree& rule) {
 
 // Lowers the preset's modes to at most the file's `mode`. A rule without a mode needs no change,
 // because it takes the file's `mode` anyway.
-void cap_modes(PolicyTree& preset, const PolicyTree& file) {
+void lower_preset_modes_to_file_mode(PolicyTree& preset, const PolicyTree& file) {
   const auto ceiling = find_mode(file);
   if (!ceiling) return;
   if (find_mode(preset, "operatorMode") > ceiling)
@@ -205,7 +206,7 @@ void cap_modes(PolicyTree& preset, const PolicyTree& file) {
 }  // namespace
 
 PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report) {
-  cap_modes(preset, file);
+  lower_preset_modes_to_file_mode(preset, file);
   // `apiVersion` and `kind` are not inherited: the file must set them itself.
   std::erase_if(preset.children, [&](const PolicyTree& entry) {
     return (entry.name() == "apiVersion" || entry.name() == "kind") && !file.find(entry.name());

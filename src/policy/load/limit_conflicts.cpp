@@ -76,7 +76,7 @@ bool includes_label_requirements(const ObjectFilter& inner, const ObjectFilter& 
 
 // Returns whether `outer` checks each kind of write that `inner` checks. Deletions are ignored,
 // because they cannot violate a limit.
-bool covers_writes_of(const ObjectFilter& outer, const ObjectFilter& inner) {
+bool checks_all_write_operations_of(const ObjectFilter& outer, const ObjectFilter& inner) {
   const auto misses = [&](kube::Operation operation) {
     return covers(inner, operation) && !covers(outer, operation);
   };
@@ -98,25 +98,26 @@ bool checks_all_files_of(const TextRule* outer, const TextRule* inner) {
 }
 
 // Returns whether the limit's list `except` exempts all of these tenants.
-bool excepts_all_of(const Limit& limit, const Globs& tenants) {
+bool exempts_all_given_tenants(const Limit& limit, const Globs& tenants) {
   return !limit.except.empty() && includes(limit.except, tenants);
 }
 
 // Returns whether some tenant in some namespace may be subject to both limits.
 bool may_apply_together(const Limit& left, const Limit& right) {
   return may_overlap(left.tenants, right.tenants) &&
-         may_overlap(left.namespaces, right.namespaces) && !excepts_all_of(left, right.tenants) &&
-         !excepts_all_of(right, left.tenants);
+         may_overlap(left.namespaces, right.namespaces) &&
+         !exempts_all_given_tenants(left, right.tenants) &&
+         !exempts_all_given_tenants(right, left.tenants);
 }
 
 // Returns true only if `outer` applies wherever `inner` does.
-bool applies_wherever(const LocatedLimit& outer, const LocatedLimit& inner) {
+bool applies_everywhere_inner_limit_does(const LocatedLimit& outer, const LocatedLimit& inner) {
   const Globs& except = outer.limit.except;
   // `outer` must not exempt a tenant to which `inner` applies.
   const bool excepts_no_more = except.empty() || !may_overlap(except, inner.limit.tenants) ||
-                               excepts_all_of(inner.limit, except);
+                               exempts_all_given_tenants(inner.limit, except);
   const bool covers_writes = outer.rule == nullptr || inner.rule == nullptr ||
-                             covers_writes_of(outer.rule->filter, inner.rule->filter);
+                             checks_all_write_operations_of(outer.rule->filter, inner.rule->filter);
   return checks_all_files_of(outer.rule, inner.rule) && covers_writes && excepts_no_more &&
          includes(outer.limit.tenants, inner.limit.tenants) &&
          includes(outer.limit.namespaces, inner.limit.namespaces);
@@ -124,7 +125,8 @@ bool applies_wherever(const LocatedLimit& outer, const LocatedLimit& inner) {
 
 // Returns whether `exception` replaces a bound of `general` for some tenant. `bound` is a pointer
 // to a member: &Limit::min or &Limit::max.
-bool replaces_bound(const LocatedLimit& exception, const LocatedLimit& general, Bound bound) {
+bool exception_overrides_bound(const LocatedLimit& exception, const LocatedLimit& general,
+                               Bound bound) {
   const bool both_have_bound = exception.limit.*bound && general.limit.*bound;
   // takes_precedence() requires a mode that is at least as strict, and a higher rank. From low to
   // high, the ranks are: plain limit, exception for namespaces, exception for tenants, exception
@@ -140,7 +142,7 @@ bool replaces_bound(const LocatedLimit& exception, const LocatedLimit& general, 
 bool may_exception_resolve_conflict(const LocatedLimit& general, Bound bound,
                                     const LocatedLimit& conflicting, Peers peers) {
   const auto resolves_conflict = [&](const LocatedLimit* exception) {
-    return replaces_bound(*exception, general, bound) &&
+    return exception_overrides_bound(*exception, general, bound) &&
            may_apply_together(exception->limit, conflicting.limit);
   };
   return resolves_conflict(&conflicting) || std::ranges::any_of(peers, resolves_conflict);
@@ -185,7 +187,7 @@ std::string describe_contradiction(const LocatedLimit& left, const LocatedLimit&
   return std::string();
 }
 
-std::string describe_limit_owner(const LocatedLimit& located) {
+std::string describe_limit_by_its_rule(const LocatedLimit& located) {
   if (located.rule == nullptr) return "a limit under retention";
   return "a limit of rule " + in_quotes(located.rule->name);
 }
@@ -210,8 +212,8 @@ std::optional<LimitProblem> find_contradiction(const LocatedLimit& located, Peer
       return LimitProblem{.message = "no value meets this limit: " + conflict,
                           .hint = "correct one of its keys"};
     return LimitProblem{
-        .message =
-            "no value meets both this limit and " + describe_limit_owner(*peer) + ": " + conflict,
+        .message = "no value meets both this limit and " + describe_limit_by_its_rule(*peer) +
+                   ": " + conflict,
         .hint =
             "a value must meet every limit that applies, so narrow one of them with "
             "tenants, except or namespaces"};
@@ -222,7 +224,8 @@ std::optional<LimitProblem> find_contradiction(const LocatedLimit& located, Peer
 // Returns a problem if this limit's `min` or `max` never matters, because a stricter limit on the
 // same field always applies too. For example, `max: 50MB` for one tenant has no effect if all
 // tenants have `max: 10MB`, unless the 50MB limit has `exception: true`.
-std::optional<LimitProblem> find_overruled_bound(const LocatedLimit& located, Peers peers) {
+std::optional<LimitProblem> find_bound_overruled_by_stricter_limit(const LocatedLimit& located,
+                                                                   Peers peers) {
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
     for (const LocatedLimit* peer : peers) {
       // A stricter limit with an end date wins only temporarily, so it needs no warning.
@@ -231,13 +234,13 @@ std::optional<LimitProblem> find_overruled_bound(const LocatedLimit& located, Pe
           is_stricter(peer->limit, located.limit, bound) && peer->mode() >= located.mode();
       if (!is_peer_stricter) continue;
       const bool peer_always_applies =
-          applies_wherever(*peer, located) &&
+          applies_everywhere_inner_limit_does(*peer, located) &&
           !may_exception_resolve_conflict(*peer, bound, located, peers);
       if (!peer_always_applies) continue;
       return LimitProblem{
           .message = std::string(key) + ' ' + (located.limit.*bound)->text +
-                     " never applies, because " + describe_limit_owner(*peer) + " has " + key +
-                     ' ' + (peer->limit.*bound)->text,
+                     " never applies, because " + describe_limit_by_its_rule(*peer) + " has " +
+                     key + ' ' + (peer->limit.*bound)->text,
           .hint =
               "to replace that bound for some tenants or namespaces, write this limit "
               "beside it, with exception: true"};
@@ -246,7 +249,7 @@ std::optional<LimitProblem> find_overruled_bound(const LocatedLimit& located, Pe
 }
 
 // Returns whether two exceptions of one rule may apply together, and neither replaces the other.
-bool are_coexisting_exceptions(const LocatedLimit& left, const LocatedLimit& right) {
+bool are_overlapping_exceptions_of_equal_rank(const LocatedLimit& left, const LocatedLimit& right) {
   return left.limit.is_exception && right.limit.is_exception && left.rule == right.rule &&
          may_apply_together(left.limit, right.limit) &&
          !takes_precedence(left.limit, right.limit) && !takes_precedence(right.limit, left.limit);
@@ -254,7 +257,7 @@ bool are_coexisting_exceptions(const LocatedLimit& left, const LocatedLimit& rig
 
 // Returns the tenant globs of `exception` that may overlap the tenants of `peer`. If `exception`
 // lists no tenants, does the same for namespaces.
-Globs names_shared_with(const Limit& exception, const Limit& peer) {
+Globs find_shared_tenants_or_namespaces(const Limit& exception, const Limit& peer) {
   const bool lists_tenants = !exception.tenants.empty();
   const Globs& peer_names = lists_tenants ? peer.tenants : peer.namespaces;
   Globs shared = lists_tenants ? exception.tenants : exception.namespaces;
@@ -268,9 +271,9 @@ std::optional<LimitProblem> find_stricter_exception(const LocatedLimit& located,
   for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
     for (const LocatedLimit* peer : peers) {
       if (peer->mode() < located.mode() || !is_stricter(peer->limit, located.limit, bound) ||
-          !are_coexisting_exceptions(located, *peer))
+          !are_overlapping_exceptions_of_equal_rank(located, *peer))
         continue;
-      const Globs shared = names_shared_with(located.limit, peer->limit);
+      const Globs shared = find_shared_tenants_or_namespaces(located.limit, peer->limit);
       return LimitProblem{.message = first_few(shared, max_listed_names) +
                                      " can also be in an exception with " + key + ' ' +
                                      (peer->limit.*bound)->text + ", which wins over " + key + ' ' +
@@ -309,8 +312,8 @@ std::optional<LimitProblem> find_uncorrectable_violation(const LocatedLimit& loc
 // or `max` it replaces.
 std::optional<LimitProblem> find_useless_exception(const LocatedLimit& located, Peers peers) {
   const auto is_replaced = [&](const LocatedLimit* general) {
-    return replaces_bound(located, *general, &Limit::min) ||
-           replaces_bound(located, *general, &Limit::max);
+    return exception_overrides_bound(located, *general, &Limit::min) ||
+           exception_overrides_bound(located, *general, &Limit::max);
   };
   if (!located.limit.is_exception || std::ranges::any_of(peers, is_replaced)) return std::nullopt;
   return LimitProblem{
@@ -322,8 +325,8 @@ std::optional<LimitProblem> find_useless_exception(const LocatedLimit& located, 
 
 // Returns a problem if other settings of the policy exclude all of the limit's namespaces or
 // tenants.
-std::optional<LimitProblem> find_unreachable_scope(const LocatedLimit& located,
-                                                   const Exemptions& exempt) {
+std::optional<LimitProblem> find_reason_limit_never_applies(const LocatedLimit& located,
+                                                            const Exemptions& exempt) {
   const Limit& limit = located.limit;
   const auto never_applies = [](const std::string& reason) {
     return LimitProblem{.message = "this limit never applies, because " + reason,
@@ -344,7 +347,7 @@ std::optional<LimitProblem> find_unreachable_scope(const LocatedLimit& located,
 
 // Returns a problem if the limit combines `forbidden` with a constraint on the value, such as
 // `max`. Also returns one for `max: 0` on a field where Tempo reads 0 as "unlimited".
-std::optional<LimitProblem> find_useless_key(const Limit& limit) {
+std::optional<LimitProblem> find_ineffective_limit_constraint(const Limit& limit) {
   if (limit.forbidden && (limit.min || limit.max || !limit.allowed.empty() || limit.pattern))
     return LimitProblem{
         .message = "forbidden refuses every value, so the other keys of this limit never apply",
@@ -360,11 +363,11 @@ std::optional<LimitProblem> find_useless_key(const Limit& limit) {
 
 // Reports only the first problem of the limit, because the others often follow from it.
 void warn_of_first_problem(const LocatedLimit& located, Peers peers, const Model& model) {
-  auto problem = find_unreachable_scope(located, model.exempt);
-  if (!problem) problem = find_useless_key(located.limit);
+  auto problem = find_reason_limit_never_applies(located, model.exempt);
+  if (!problem) problem = find_ineffective_limit_constraint(located.limit);
   if (!problem) problem = find_useless_exception(located, peers);
   if (!problem) problem = find_contradiction(located, peers);
-  if (!problem) problem = find_overruled_bound(located, peers);
+  if (!problem) problem = find_bound_overruled_by_stricter_limit(located, peers);
   if (!problem) problem = find_stricter_exception(located, peers);
   if (!problem) problem = find_uncorrectable_violation(located);
   if (problem) located.location.warning(code::policy_no_effect, problem->message, problem->hint);
@@ -384,7 +387,7 @@ RestrictedField field_restricted_by(const LocatedLimit& located) {
 // Groups the limits by the field that they restrict. Every pair in a group is compared later, so a
 // group's size is capped. Limits for all tenants are added first, so that the cap drops only those
 // for specific tenants if possible.
-PeersByField group_into_peers(const std::vector<LocatedLimit>& located_limits) {
+PeersByField group_limits_by_field(const std::vector<LocatedLimit>& located_limits) {
   constexpr std::size_t max_peers = 200;
   PeersByField peers_by_field;
   const auto add_peer = [&](const LocatedLimit& located) {
@@ -415,7 +418,7 @@ void warn_of_limit_conflicts(const Model& model, const std::vector<Location>& ru
     located_limits.push_back(
         {.limit = model.retention[i], .rule = nullptr, .location = retention[i]});
 
-  PeersByField peers_by_field = group_into_peers(located_limits);
+  PeersByField peers_by_field = group_limits_by_field(located_limits);
   for (const LocatedLimit& located : located_limits) {
     // A plain limit with `mode: off` is meant to do nothing, so it is skipped. An exception with
     // `mode: off` is checked, because the user may wrongly expect it to lift the general limit.

@@ -30,7 +30,7 @@ using tempo::VersionSet;
 // Returns the minor versions of Tempo that the policy is for, or an empty set if none is
 // configured. A single version from the command line, the rule or the policy wins over the list
 // `tempo.versions`.
-VersionSet configured_versions(const TempoSettings& settings, const TextRule& rule) {
+VersionSet configured_tempo_versions(const TempoSettings& settings, const TextRule& rule) {
   for (const auto& pinned : {settings.from_flag, rule.tempo_version, settings.from_policy})
     if (pinned) return VersionSet::of(minor_of(pinned->version));
   VersionSet versions;
@@ -40,8 +40,9 @@ VersionSet configured_versions(const TempoSettings& settings, const TextRule& ru
 }
 
 // Warns that the limit does not apply to these versions. Does nothing if the set is empty.
-void warn_of_uncovered_versions(const Location& location, const Limit& limit, VersionSet versions,
-                                const std::string& reason, std::string hint) {
+void warn_that_limit_misses_tempo_versions(const Location& location, const Limit& limit,
+                                           VersionSet versions, const std::string& reason,
+                                           std::string hint) {
   std::vector<std::string_view> names;
   for (const tempo::Version minor : tempo::known_versions)
     if (versions.contains(minor)) names.push_back(tempo::to_string(minor));
@@ -53,7 +54,7 @@ void warn_of_uncovered_versions(const Location& location, const Limit& limit, Ve
 }
 
 // Returns the versions of Tempo that have a setting at `limit.path`.
-VersionSet versions_with_path_of(const Limit& limit, bool is_for_tempo_yaml) {
+VersionSet tempo_versions_with_limited_field(const Limit& limit, bool is_for_tempo_yaml) {
   // versions_with() expects a path in tempo.yaml. A tenant's setting is therefore looked up below
   // overrides.defaults, where tempo.yaml has the same settings.
   return tempo::versions_with((is_for_tempo_yaml ? "" : "overrides.defaults.") + limit.path);
@@ -61,7 +62,8 @@ VersionSet versions_with_path_of(const Limit& limit, bool is_for_tempo_yaml) {
 
 // Returns a copy of the limit for each path to which later versions of Tempo moved its setting. A
 // copy applies only to versions that no longer have the path that the user wrote.
-std::vector<Limit> copies_at_newer_paths(const Limit& limit, VersionSet with_original_path) {
+std::vector<Limit> copy_limit_to_renamed_field_paths(const Limit& limit,
+                                                     VersionSet with_original_path) {
   std::vector<Limit> copies;
   for (std::string& newer_path : tempo::later_places_of(limit.path)) {
     Limit& copy = copies.emplace_back(limit);
@@ -74,8 +76,9 @@ std::vector<Limit> copies_at_newer_paths(const Limit& limit, VersionSet with_ori
 // The user may have put the limit on a path that only recent versions of Tempo have. Warns if some
 // of the `relevant_versions` still use a previous path, and advises limiting that path instead.
 // Returns the versions with a previous path, so that the caller does not warn about them again.
-VersionSet warn_of_older_paths(const Location& location, const Limit& limit, const TextRule& rule,
-                               VersionSet relevant_versions) {
+VersionSet warn_if_limit_misses_former_field_path(const Location& location, const Limit& limit,
+                                                  const TextRule& rule,
+                                                  VersionSet relevant_versions) {
   VersionSet with_any_older_path;
   for (const std::string& older_path : tempo::earlier_places_of(limit.path)) {
     const VersionSet with_older_path = tempo::versions_with(older_path);
@@ -87,7 +90,7 @@ VersionSet warn_of_older_paths(const Location& location, const Limit& limit, con
     if (is_older_path_limited) continue;
     // Versions that have both the old and the new path are listed too, because a user of those
     // versions can write the setting at either path.
-    warn_of_uncovered_versions(
+    warn_that_limit_misses_tempo_versions(
         location, limit, with_older_path & relevant_versions,
         "where the setting is " + in_quotes(older_path),
         "put the limit on that path instead; it then applies to later versions too");
@@ -101,25 +104,26 @@ VersionSet warn_of_older_paths(const Location& location, const Limit& limit, con
 // each path to which Tempo later moved the setting. Warns of versions that remain uncovered.
 void follow_moved_fields(const TempoSettings& settings, const Location& location, TextRule& rule) {
   const bool is_for_tempo_yaml = rule.format == TextFormat::config;
-  const VersionSet policy_versions = configured_versions(settings, rule);
+  const VersionSet policy_versions = configured_tempo_versions(settings, rule);
   const std::vector<Location> limit_locations = items_under(location, "limits");
   for (std::size_t i = 0; i < limit_locations.size(); ++i) {
     // Copies the limit, because appending to `rule.limits` below would invalidate a reference.
     const Limit limit = rule.limits[i];
-    const VersionSet with_original_path = versions_with_path_of(limit, is_for_tempo_yaml);
+    const VersionSet with_original_path =
+        tempo_versions_with_limited_field(limit, is_for_tempo_yaml);
     // The built-in data about Tempo's versions omits paths that end in a user-chosen name, such as
     // a header below remote_write_headers. A limit on such a path keeps its default: all versions.
     if (with_original_path.empty()) continue;
     rule.limits[i].versions = with_original_path;
     VersionSet limited_or_warned_of = with_original_path;
     if (is_for_tempo_yaml) {
-      for (Limit& copy : copies_at_newer_paths(limit, with_original_path)) {
+      for (Limit& copy : copy_limit_to_renamed_field_paths(limit, with_original_path)) {
         limited_or_warned_of = limited_or_warned_of | copy.versions;
         rule.limits.push_back(std::move(copy));
       }
-      const VersionSet with_older_path =
-          warn_of_older_paths(limit_locations[i], limit, rule,
-                              policy_versions.empty() ? VersionSet::all() : policy_versions);
+      const VersionSet with_older_path = warn_if_limit_misses_former_field_path(
+          limit_locations[i], limit, rule,
+          policy_versions.empty() ? VersionSet::all() : policy_versions);
       limited_or_warned_of = limited_or_warned_of | with_older_path;
     }
     // The remaining versions of Tempo lack the setting. If the limit only forbids the setting,
@@ -128,7 +132,7 @@ void follow_moved_fields(const TempoSettings& settings, const Location& location
     // Versions from before the setting was introduced matter only if the policy lists them.
     const VersionSet relevant_versions =
         policy_versions.empty() ? VersionSet::since(with_original_path.first()) : policy_versions;
-    warn_of_uncovered_versions(
+    warn_that_limit_misses_tempo_versions(
         limit_locations[i], limit, relevant_versions & ~limited_or_warned_of,
         "where this setting does not exist or has no effect",
         "list the versions that you run in tempo.versions, or remove the limit");

@@ -36,7 +36,7 @@ constexpr auto name_grammars = std::to_array<NameGrammar>({
 });
 
 // Returns whether some valid name may match the glob.
-bool can_match(std::string_view glob, const NameGrammar& grammar) {
+bool can_match_a_valid_name(std::string_view glob, const NameGrammar& grammar) {
   const auto is_allowed = [&](char c) {
     return is_upper(c)
                ? !grammar.is_dns_name
@@ -78,7 +78,7 @@ void warn_if_unmatchable(const Location& glob, NameOf name_kind) {
                         "write the number without quotes");
   // The grammars are in the order of the enum NameOf. Its first value, `any`, has no grammar.
   const NameGrammar& grammar = name_grammars.at(static_cast<std::size_t>(name_kind) - 1);
-  if (!can_match(text, grammar))
+  if (!can_match_a_valid_name(text, grammar))
     glob.warning(
         code::policy_no_effect,
         "no " + std::string(grammar.noun) + " can have a name that matches " + in_quotes(text),

@@ -42,8 +42,8 @@ NamespaceMode read_namespace_mode(const Location& location) {
 // Returns whether the namespaces that match `glob` would keep `mode` if their entry were removed
 // from `namespaceModes`. They would then get the mode of the first matching entry in `later` (the
 // rest of the list), or else `policy_mode`.
-bool has_same_mode_without_entry(const std::string& glob, Mode mode,
-                                 std::span<const NamespaceMode> later, Mode policy_mode) {
+bool would_keep_mode_if_entry_removed(const std::string& glob, Mode mode,
+                                      std::span<const NamespaceMode> later, Mode policy_mode) {
   for (const NamespaceMode& entry : later) {
     if (!may_overlap(entry.namespaces, {glob})) continue;
     if (under_ceiling(entry.mode, policy_mode) != mode) return false;
@@ -62,7 +62,7 @@ void warn_if_entry_changes_nothing(const Location& location, const NamespaceMode
     return !shadowed.empty() && includes(shadowed, {glob});
   };
   const auto is_unaffected = [&](const std::string& glob) {
-    return is_shadowed(glob) || has_same_mode_without_entry(glob, mode, later, policy_mode);
+    return is_shadowed(glob) || would_keep_mode_if_entry_removed(glob, mode, later, policy_mode);
   };
   const auto warn = [&](const std::string& reason, const char* hint) {
     location.warning(code::policy_no_effect, "this entry changes nothing: " + reason, hint);

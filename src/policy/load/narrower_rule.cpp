@@ -23,7 +23,8 @@ bool requirement_implies(const kube::SelectorRequirement& premise,
                           : includes(premise.values, conclusion.values);
 }
 
-bool skips_superset_of(const std::vector<LabelGlobs>& inner, const std::vector<LabelGlobs>& outer) {
+bool skips_every_label_skipped_by(const std::vector<LabelGlobs>& inner,
+                                  const std::vector<LabelGlobs>& outer) {
   return std::ranges::all_of(outer, [&](const LabelGlobs& skipped) {
     const auto same_key = std::ranges::find(inner, skipped.key, &LabelGlobs::key);
     return same_key != inner.end() && !same_key->values.empty() &&
@@ -42,7 +43,7 @@ bool selects_subset_of(const ObjectFilter& inner, const ObjectFilter& outer) {
       (inner.chart && inner.chart->chart == outer.chart->chart && outer.chart->bounds.empty());
   return is_chart_covered && includes(outer.namespaces, inner.namespaces) &&
          includes(outer.names, inner.names) && (inner.operations & ~outer.operations).none() &&
-         skips_superset_of(inner.skip_when_label, outer.skip_when_label) &&
+         skips_every_label_skipped_by(inner.skip_when_label, outer.skip_when_label) &&
          std::ranges::all_of(outer.selector.requirements, is_implied);
 }
 
@@ -51,7 +52,7 @@ bool selects_subset_of(const ServiceRule& inner, const ServiceRule& outer) {
          (!outer.is_headless.has_value() || inner.is_headless == outer.is_headless) &&
          (outer.ports.empty() || (!inner.ports.empty() && inner.ports.is_subset_of(outer.ports))) &&
          outer.without_ports.is_subset_of(inner.without_ports) &&
-         skips_superset_of(inner.skip_when_annotation, outer.skip_when_annotation);
+         skips_every_label_skipped_by(inner.skip_when_annotation, outer.skip_when_annotation);
 }
 
 }  // namespace

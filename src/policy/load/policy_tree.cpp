@@ -53,8 +53,8 @@ std::string double_quoted_ascii(std::string_view text) {
 }
 
 // Returns the position in the user's file at which to report an error in the entry's key or value.
-Position origin_in_users_file(const PolicyTree& entry, const yaml::Node& key_or_value,
-                              Position parent_origin) {
+Position find_position_in_users_file(const PolicyTree& entry, const yaml::Node& key_or_value,
+                                     Position parent_origin) {
   // In Helm values, a built-in `true` replaces a word such as `yes`. Report at the user's word.
   if (entry.replaced_word_at.known()) return entry.replaced_word_at;
   // A preset's node is not in the user's file, so its parent's position is used.
@@ -122,7 +122,7 @@ std::string flow_text(const PolicyTree& tree) {
 // small file into a huge tree.
 FlatPolicy::FlatPolicy(const PolicyTree& root, Position root_origin, std::size_t max_bytes)
     : max_bytes_(max_bytes) {
-  record_origin(root_origin);
+  record_source_position(root_origin);
   write_children(root, /*indent=*/0, root_origin);
 }
 
@@ -150,14 +150,14 @@ void FlatPolicy::write_children(const PolicyTree& parent, std::size_t indent,
 // Writes "key: value" for an entry of a mapping, or "- value" for an item of a list.
 void FlatPolicy::write_child(const PolicyTree& child, std::size_t indent, Position parent_origin) {
   const auto origin_of = [&](const yaml::Node& node) {
-    return origin_in_users_file(child, node, parent_origin);
+    return find_position_in_users_file(child, node, parent_origin);
   };
-  record_origin(origin_of(child.key ? child.key : child.value));
+  record_source_position(origin_of(child.key ? child.key : child.value));
   if (child.key) write_leaf(child.key);
   text_ += child.key ? ':' : '-';
   if (child.children.empty()) {
     text_ += ' ';
-    record_origin(origin_of(child.value));
+    record_source_position(origin_of(child.value));
     write_leaf(child.value);
     return end_line();
   }
@@ -178,7 +178,7 @@ void FlatPolicy::write_leaf(const yaml::Node& node) {
 }
 
 // Records that errors in the next node written are reported at `origin` in the user's file.
-void FlatPolicy::record_origin(Position origin) {
+void FlatPolicy::record_source_position(Position origin) {
   const auto column = static_cast<std::uint32_t>(text_.size() - line_start_ + 1);
   node_starts_.push_back({.in_text = {.line = line_, .column = column}, .origin = origin});
 }

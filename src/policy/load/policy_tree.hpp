@@ -85,7 +85,7 @@ class FlatPolicy {
   void write_children(const PolicyTree& parent, std::size_t indent, Position parent_origin);
   void write_child(const PolicyTree& child, std::size_t indent, Position parent_origin);
   void write_leaf(const yaml::Node& node);
-  void record_origin(Position origin);
+  void record_source_position(Position origin);
   void end_line();
 
   std::size_t max_bytes_;

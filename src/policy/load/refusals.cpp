@@ -22,14 +22,14 @@ namespace {
 
 using kube::Operation;
 
-Refusal refusal_on_write(const FindingInfo& finding, std::string description) {
+Refusal make_create_or_update_refusal(const FindingInfo& finding, std::string description) {
   return {.finding = &finding,
           .what = std::move(description),
           .operations = {Operation::create, Operation::update}};
 }
 
 // Returns whether Tempo reads some value of the restricted field, such as 0, as "unlimited".
-bool can_be_unlimited(const Limit& limit) {
+bool field_has_unlimited_value(const Limit& limit) {
   const ZeroMeans zero = zero_means(limit.path);
   return limit.path == retention_path || zero == ZeroMeans::unlimited ||
          zero == ZeroMeans::unlimited_if_written;
@@ -61,33 +61,37 @@ std::string describe_scope_and_expiry(const Limit& limit) {
 std::vector<Refusal> refusals_of(const Limit& limit) {
   std::vector<Refusal> refusals;
   if (limit.min)
-    refusals.push_back(refusal_on_write(code::tenants_below_minimum, "below " + limit.min->text));
+    refusals.push_back(
+        make_create_or_update_refusal(code::tenants_below_minimum, "below " + limit.min->text));
   if (limit.max)
-    refusals.push_back(refusal_on_write(code::tenants_above_maximum, "above " + limit.max->text));
+    refusals.push_back(
+        make_create_or_update_refusal(code::tenants_above_maximum, "above " + limit.max->text));
   // A `max` also refuses the value that Tempo reads as "unlimited", such as 0.
-  if (limit.max && can_be_unlimited(limit)) {
-    refusals.push_back(refusal_on_write(code::tenants_unlimited, "without a limit"));
+  if (limit.max && field_has_unlimited_value(limit)) {
+    refusals.push_back(make_create_or_update_refusal(code::tenants_unlimited, "without a limit"));
     refusals.back().is_implied = true;
   }
   if (!limit.allowed.empty())
-    refusals.push_back(
-        refusal_on_write(code::tenants_value_not_allowed, "with a value that is not allowed"));
+    refusals.push_back(make_create_or_update_refusal(code::tenants_value_not_allowed,
+                                                     "with a value that is not allowed"));
   if (!limit.forbidden_values.empty())
-    refusals.push_back(refusal_on_write(
+    refusals.push_back(make_create_or_update_refusal(
         code::tenants_value_not_allowed,
         "with any of " + first_few(value_spellings(limit.forbidden_values), max_listed_names)));
   if (limit.pattern)
-    refusals.push_back(
-        refusal_on_write(code::tenants_pattern_mismatch,
-                         "with a value that does not match " + limit.pattern->pattern()));
+    refusals.push_back(make_create_or_update_refusal(
+        code::tenants_pattern_mismatch,
+        "with a value that does not match " + limit.pattern->pattern()));
   if (limit.required)
-    refusals.push_back(refusal_on_write(code::tenants_required_field, "if it is missing"));
-  if (limit.forbidden)
-    refusals.push_back(refusal_on_write(code::tenants_forbidden_field, "if it is set"));
-  if (!limit.allowed_fields.empty())
     refusals.push_back(
-        refusal_on_write(code::tenants_forbidden_field,
-                         "other than " + first_few(limit.allowed_fields, max_listed_names)));
+        make_create_or_update_refusal(code::tenants_required_field, "if it is missing"));
+  if (limit.forbidden)
+    refusals.push_back(
+        make_create_or_update_refusal(code::tenants_forbidden_field, "if it is set"));
+  if (!limit.allowed_fields.empty())
+    refusals.push_back(make_create_or_update_refusal(
+        code::tenants_forbidden_field,
+        "other than " + first_few(limit.allowed_fields, max_listed_names)));
   return refusals;
 }
 
@@ -114,16 +118,16 @@ std::vector<Refusal> refusals_of_names(const TextRule& rule) {
   const TenantNameRules& names = rule.names;
   std::vector<Refusal> refusals;
   const auto add_if = [&](bool is_set, const FindingInfo& finding, std::string description) {
-    if (is_set) refusals.push_back(refusal_on_write(finding, std::move(description)));
+    if (is_set) refusals.push_back(make_create_or_update_refusal(finding, std::move(description)));
   };
   add_if(names.charset != NameCharset::any, code::tenants_name_charset,
          "a tenant name with other characters");
   add_if(names.min_length > 0 || names.max_length, code::tenants_name_length,
          "a tenant name of another length");
   if (names.pattern)
-    refusals.push_back(
-        refusal_on_write(code::tenants_name_pattern,
-                         "a tenant name that does not match " + names.pattern->pattern()));
+    refusals.push_back(make_create_or_update_refusal(
+        code::tenants_name_pattern,
+        "a tenant name that does not match " + names.pattern->pattern()));
   add_if(!names.reserved.empty(), code::tenants_name_reserved, "a reserved tenant name");
   add_if(!names.allow.empty(), code::tenants_name_not_allowed,
          names.allow_by_namespace.empty() ? "a tenant name that is not allowed"
@@ -138,7 +142,7 @@ std::vector<Refusal> refusals_of_names(const TextRule& rule) {
   return refusals;
 }
 
-std::vector<Refusal> refusals_of_changes(const TextRule& rule) {
+std::vector<Refusal> refusals_of_tenant_changes(const TextRule& rule) {
   const ChangeRules& changes = rule.changes;
   std::vector<Refusal> refusals;
   if (!rule.allowed_changers.empty())

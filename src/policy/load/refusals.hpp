@@ -43,7 +43,7 @@ struct Refusal {
 [[nodiscard]] std::vector<Refusal> refusals_of_names(const TextRule& rule);
 // Lists the kinds of writes that the rule refuses because of who changes or removes tenants, or
 // how.
-[[nodiscard]] std::vector<Refusal> refusals_of_changes(const TextRule& rule);
+[[nodiscard]] std::vector<Refusal> refusals_of_tenant_changes(const TextRule& rule);
 
 // Returns a summary such as "ingestion.rate_limit_bytes max 50MB".
 [[nodiscard]] std::string summarize_limit(const Limit& limit);

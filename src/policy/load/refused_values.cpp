@@ -78,7 +78,7 @@ constexpr auto chart_policy_keys = std::to_array<ChartPolicyKey>({
 // Returns whether the value is a null that the chart accepts. Helm deletes a key whose value is
 // null, and the chart can do without every key except `preset`. That key is needed unless `inline`
 // has a policy.
-bool is_harmless_null(const yaml::Member& member, const yaml::Value& policy_values) {
+bool is_null_accepted_by_chart(const yaml::Member& member, const yaml::Value& policy_values) {
   const yaml::Value* inline_policy = find_member(policy_values, "inline");
   return is_scalar_of_type<yaml::Null>(member.value) &&
          (member.key != "preset" ||
@@ -105,7 +105,8 @@ void warn_of_values_refused_by_helm(const yaml::Value& policy_values, Diagnostic
     if (known_key == chart_policy_keys.end())
       warn("unknown key " + in_quotes(member.key) + " below 'policy'",
            hint_for_unknown_key(member.key));
-    else if (!known_key->type.accepts(member.value) && !is_harmless_null(member, policy_values))
+    else if (!known_key->type.accepts(member.value) &&
+             !is_null_accepted_by_chart(member, policy_values))
       warn(in_quotes(member.key) + " is not " + std::string(known_key->type.description),
            "give it such a value, or remove the key");
   }

@@ -26,7 +26,7 @@ bool may_have_tenant(const std::string& finding_code) {
 }
 
 // Returns whether a finding with this code can be about the setting at this path.
-bool may_have_path(const std::string& finding_code, const std::string& path) {
+bool finding_may_concern_path(const std::string& finding_code, const std::string& path) {
   // The path "retention" is not a setting of Tempo. It refers to the policy's limits on retention.
   if (path == retention_path) return finding_code.starts_with("tenants/");
   if (is_newer_field(finding_code)) return true;
@@ -38,20 +38,21 @@ bool may_have_path(const std::string& finding_code, const std::string& path) {
          !is_one_of(finding_code, {code::tenants_too_many.code, code::tenants_removed.code});
 }
 
-bool has_idle_tenants(const Suppression& suppression) {
+bool has_unmatchable_tenants_filter(const Suppression& suppression) {
   return !suppression.tenants.empty() && !may_have_tenant(suppression.code);
 }
 
 // Checks the last item of `paths`, which is the path that the user wrote. The other items are the
 // paths of the same setting in later versions of Tempo.
-bool has_idle_path(const Suppression& suppression) {
-  return !suppression.paths.empty() && !may_have_path(suppression.code, suppression.paths.back());
+bool has_unmatchable_path_filter(const Suppression& suppression) {
+  return !suppression.paths.empty() &&
+         !finding_may_concern_path(suppression.code, suppression.paths.back());
 }
 
 }  // namespace
 
-bool has_idle_key(const Suppression& suppression) {
-  return has_idle_tenants(suppression) || has_idle_path(suppression);
+bool has_unmatchable_filter(const Suppression& suppression) {
+  return has_unmatchable_tenants_filter(suppression) || has_unmatchable_path_filter(suppression);
 }
 
 void warn_of_idle_keys(const Section& section, const Suppression& suppression) {
@@ -61,8 +62,8 @@ void warn_of_idle_keys(const Section& section, const Suppression& suppression) {
                                    " is never about " + subject,
                                "remove " + key + ", and narrow it with namespaces if you need to");
   };
-  if (has_idle_tenants(suppression)) warn("tenants", "one tenant");
-  if (has_idle_path(suppression)) warn("path", in_quotes(suppression.paths.back()));
+  if (has_unmatchable_tenants_filter(suppression)) warn("tenants", "one tenant");
+  if (has_unmatchable_path_filter(suppression)) warn("path", in_quotes(suppression.paths.back()));
 }
 
 }  // namespace tempo_admission::policy

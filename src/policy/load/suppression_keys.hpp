@@ -12,7 +12,7 @@ namespace tempo_admission::policy {
 
 // Returns whether the suppression can never apply, because no finding with its code can match its
 // `tenants` or its `path`.
-[[nodiscard]] bool has_idle_key(const Suppression& suppression);
+[[nodiscard]] bool has_unmatchable_filter(const Suppression& suppression);
 // Warns if `tenants` or `path` can never match a finding with the suppression's code. `section` is
 // the suppression's mapping in the policy file.
 void warn_of_idle_keys(const Section& section, const Suppression& suppression);

@@ -18,7 +18,7 @@ constexpr auto group_names = std::to_array<std::string_view>(
     {"system:authenticated", "system:bootstrappers", "system:masters", "system:monitoring",
      "system:nodes", "system:serviceaccounts", "system:unauthenticated", "kubeadm:cluster-admins"});
 
-void warn_if_group(const Location& location, const std::string& user) {
+void warn_if_user_name_is_a_group(const Location& location, const std::string& user) {
   const auto is_prefix_of_user = [&](std::string_view group) { return user.starts_with(group); };
   if (std::ranges::none_of(group_names, is_prefix_of_user)) return;
   location.warning(code::policy_bad_value,
@@ -37,7 +37,7 @@ Users read_users(const Location& location) {
       const Section section(item, {"group"});
       if (const auto* group = section.require("group")) users.groups.push_back(read_glob(*group));
     } else {
-      warn_if_group(item, users.names.emplace_back(read_glob(item)));
+      warn_if_user_name_is_a_group(item, users.names.emplace_back(read_glob(item)));
     }
   }
   return users;

@@ -32,7 +32,7 @@ bool is_weaker(std::string_view value, std::string_view baseline) {
 }
 
 // A setting of the preset, such as `lossMode`. The user gets a warning for lowering it.
-struct Safeguard {
+struct ProtectiveSetting {
   std::string_view section;  // This is empty for a key at the top of the policy.
   std::string_view key;
   // The value to compare with if the preset does not set the key. "" means no warning in that case.
@@ -41,7 +41,7 @@ struct Safeguard {
   std::string_view guards;
 };
 
-constexpr auto safeguards = std::to_array<Safeguard>({
+constexpr auto safeguards = std::to_array<ProtectiveSetting>({
     {.section = "",
      .key = "strictUpdates",
      .default_value = "",
@@ -138,13 +138,13 @@ class PresetComparison {
 
   [[nodiscard]] const std::vector<WeakenedSetting>& weakenings() const { return weakenings_; }
 
-  void compare_safeguards() {
+  void find_weakened_protective_settings() {
     for (const auto& [section, key, default_value, guards] : safeguards) {
       const PolicyTree* from_file = find_setting(file_, section, key);
       const PolicyTree* inherited = find_setting(preset_, section, key);
       if (from_file != nullptr &&
-          weakens_inherited(*from_file,
-                            inherited != nullptr ? inherited->value.text() : default_value))
+          is_weaker_than_preset_value(
+              *from_file, inherited != nullptr ? inherited->value.text() : default_value))
         record_weakening(*from_file, std::string(guards),
                          "remove this setting to keep the preset's");
     }
@@ -153,7 +153,7 @@ class PresetComparison {
   // Rules find Tempo's objects by the label app.kubernetes.io/name=tempo. A Helm release that is
   // renamed with `nameOverride` lacks that label, and is found only if `recognize.charts` lists its
   // chart. Warns of the inherited charts that the file's list drops.
-  void compare_recognized_charts() {
+  void find_dropped_recognized_charts() {
     const PolicyTree* charts = find_setting(file_, "recognize", "charts");
     if (charts == nullptr) return;
     auto dropped = item_texts_of(*find_setting(preset_, "recognize", "charts"));
@@ -165,19 +165,19 @@ class PresetComparison {
   }
 
   // Checks whether the user's rules in `section` weaken the preset's rules of the same names.
-  void compare_rules(std::string_view section) {
+  void find_weakened_rules(std::string_view section) {
     const PolicyTree* rules = file_.find(section);
     if (rules == nullptr) return;
     for (const PolicyTree& inherited : preset_.find(section)->children)
       for (const PolicyTree& from_file : rules->children)
         if (from_file.text_of("name") == inherited.text_of("name"))
-          compare_rule(inherited, from_file);
+          find_weakened_rule_settings(inherited, from_file);
   }
 
  private:
   // Returns whether the file's value is weaker than the value that the policy would otherwise have.
-  [[nodiscard]] bool weakens_inherited(const PolicyTree& from_file,
-                                       std::string_view inherited) const {
+  [[nodiscard]] bool is_weaker_than_preset_value(const PolicyTree& from_file,
+                                                 std::string_view inherited) const {
     const std::string_view value = from_file.value.text();
     if (!is_weaker(value, inherited)) return false;
     const bool is_weak_mode = is_one_of(value, {"off", "audit", "warn"});
@@ -188,12 +188,13 @@ class PresetComparison {
   }
 
   // Warns of each setting in the file that lowers the inherited rule's mode or narrows its scope.
-  void compare_rule(const PolicyTree& inherited, const PolicyTree& from_file) {
+  void find_weakened_rule_settings(const PolicyTree& inherited, const PolicyTree& from_file) {
     const std::string file_name(checked_file_name(inherited));
     const std::string_view inherited_mode =
         inherited.find("mode") != nullptr ? inherited.text_of("mode") : preset_.text_of("mode");
     for (const PolicyTree& entry : from_file.children) {
-      const bool is_lowered = entry.name() == "mode" && weakens_inherited(entry, inherited_mode);
+      const bool is_lowered =
+          entry.name() == "mode" && is_weaker_than_preset_value(entry, inherited_mode);
       const std::string unchecked_scope =
           is_lowered ? "in all namespaces" : describe_unchecked_scope(entry, file_name);
       if (!unchecked_scope.empty())
@@ -218,9 +219,9 @@ class PresetComparison {
 
 void warn_of_weakened_preset(const PolicyTree& preset, const PolicyTree& file, LoadReport& report) {
   PresetComparison comparison(preset, file);
-  comparison.compare_safeguards();
-  comparison.compare_recognized_charts();
-  for (const char* section : {"tenants", "configs"}) comparison.compare_rules(section);
+  comparison.find_weakened_protective_settings();
+  comparison.find_dropped_recognized_charts();
+  for (const char* section : {"tenants", "configs"}) comparison.find_weakened_rules(section);
   for (const auto& [entry, message, hint] : merge_audit_warnings(comparison.weakenings()))
     Location{.node = entry->key, .path = std::string(entry->name()), .report = &report}.warning(
         code::policy_weakens_preset, message, hint);

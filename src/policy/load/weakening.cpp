@@ -31,7 +31,7 @@ namespace {
 
 // Returns the path that the user wrote in the suppression, which must have a path. The earlier
 // items of `paths` are the names of the same setting in later versions of Tempo.
-const std::string& original_path_of(const Suppression& suppression) {
+const std::string& path_as_user_wrote_it(const Suppression& suppression) {
   return suppression.paths.back();
 }
 
@@ -46,22 +46,24 @@ bool may_overlap_path(const Suppression& suppression, const std::string& path) {
   // A missing path, on either side, means all settings.
   if (path.empty() || suppression.paths.empty()) return true;
   return covers_whole_path(suppression, path) ||
-         is_at_or_below(original_path_of(suppression), path);
+         is_at_or_below(path_as_user_wrote_it(suppression), path);
 }
 
-// Returns whether the suppression may hide some finding within the scope. has_idle_key() rules out
-// suppressions that can never match, such as one with `tenants` for a finding about a Service.
+// Returns whether the suppression may hide some finding within the scope. has_unmatchable_filter()
+// rules out suppressions that can never match, such as one with `tenants` for a finding about a
+// Service.
 bool may_apply(const Suppression& suppression, const RefusalScope& scope) {
-  return may_overlap_path(suppression, scope.path) && !has_idle_key(suppression) &&
+  return may_overlap_path(suppression, scope.path) && !has_unmatchable_filter(suppression) &&
          may_overlap(suppression.tenants, scope.tenants) &&
          may_overlap(suppression.namespaces, scope.namespaces);
 }
 
 // Returns a phrase such as "for shop in staging", or "" if the suppression covers the whole scope.
-std::string describe_suppressed_part(const Suppression& suppression, const RefusalScope& scope) {
+std::string describe_where_suppression_applies(const Suppression& suppression,
+                                               const RefusalScope& scope) {
   std::vector<std::string> parts;
   if (!suppression.paths.empty() && !covers_whole_path(suppression, scope.path))
-    parts.push_back("at " + original_path_of(suppression));
+    parts.push_back("at " + path_as_user_wrote_it(suppression));
   if (!includes(suppression.tenants, scope.tenants))
     parts.push_back("for " + first_few(suppression.tenants, max_listed_names));
   if (!includes(suppression.namespaces, scope.namespaces))
@@ -73,8 +75,8 @@ std::string describe_suppressed_part(const Suppression& suppression, const Refus
 
 // A suppression that covers the whole scope lowers the mode to `off`. Narrower suppressions keep
 // the mode, and are only listed in the explanation.
-Weakening weakening_by_suppressions(const FindingInfo& finding, const RefusalScope& scope,
-                                    const Model& model, std::chrono::sys_seconds now) {
+Weakening compute_weakening_by_suppressions(const FindingInfo& finding, const RefusalScope& scope,
+                                            const Model& model, std::chrono::sys_seconds now) {
   const std::string code(finding.code);
   std::vector<std::string> parts;
   for (const Suppression& suppression : model.suppressions) {
@@ -83,7 +85,7 @@ Weakening weakening_by_suppressions(const FindingInfo& finding, const RefusalSco
     // All other changes are still refused, so the summary leaves it out.
     const bool confirms_one_change = !suppression.new_value.empty();
     if (confirms_one_change || !may_apply(suppression, scope)) continue;
-    std::string part = describe_suppressed_part(suppression, scope);
+    std::string part = describe_where_suppression_applies(suppression, scope);
     const bool covers_whole_scope = part.empty();
     if (covers_whole_scope)
       return {.ceiling = Mode::off, .explanation = ", because " + code + " is suppressed"};
@@ -94,8 +96,8 @@ Weakening weakening_by_suppressions(const FindingInfo& finding, const RefusalSco
           .explanation = ", but " + code + " is suppressed " + first_few(parts, max_listed_names)};
 }
 
-Weakening weakening_by_operations(const std::vector<kube::Operation>& refusable_operations,
-                                  const ObjectFilter& rule_filter) {
+Weakening compute_weakening_by_skipped_operations(
+    const std::vector<kube::Operation>& refusable_operations, const ObjectFilter& rule_filter) {
   std::vector<std::string_view> checked;
   std::vector<std::string_view> unchecked;
   for (const kube::Operation operation : refusable_operations)
@@ -109,14 +111,14 @@ Weakening weakening_by_operations(const std::vector<kube::Operation>& refusable_
 
 // Combines three causes of a weaker mode: the rule's `operations`, suppressions and `severity`. If
 // one cause lowers the mode to `off`, the explanation mentions only that cause.
-Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope, const Model& model,
-                       std::chrono::sys_seconds now) {
+Weakening compute_refusal_weakening(const Refusal& refusal, const RefusalScope& scope,
+                                    const Model& model, std::chrono::sys_seconds now) {
   const std::string code(refusal.finding->code);
-  Weakening combined = scope.filter == nullptr
-                           ? Weakening()
-                           : weakening_by_operations(refusal.operations, *scope.filter);
+  Weakening combined = scope.filter == nullptr ? Weakening()
+                                               : compute_weakening_by_skipped_operations(
+                                                     refusal.operations, *scope.filter);
   if (combined.ceiling == Mode::off) return combined;
-  Weakening suppressed = weakening_by_suppressions(*refusal.finding, scope, model, now);
+  Weakening suppressed = compute_weakening_by_suppressions(*refusal.finding, scope, model, now);
   if (suppressed.ceiling == Mode::off) return suppressed;
   if (const auto severity = model.severities.find(code);
       severity != model.severities.end() && severity->second == Severity::warning) {

@@ -49,18 +49,19 @@ struct RefusalScope {
 // Returns how a rule is weakened if its `operations` leave out some of the `refusable_operations`.
 // If all are left out, the resulting mode is `off`. If only some are, the explanation lists those
 // that remain, as in ", only on CREATE".
-[[nodiscard]] Weakening weakening_by_operations(
+[[nodiscard]] Weakening compute_weakening_by_skipped_operations(
     const std::vector<kube::Operation>& refusable_operations, const ObjectFilter& rule_filter);
 
 // Returns how the policy's unexpired suppressions weaken a rule that reports `finding`. If one
 // suppression covers the whole scope, the resulting mode is `off`. Otherwise the explanation lists
 // where the finding is suppressed.
-[[nodiscard]] Weakening weakening_by_suppressions(const FindingInfo& finding,
-                                                  const RefusalScope& scope, const Model& model,
-                                                  std::chrono::sys_seconds now);
+[[nodiscard]] Weakening compute_weakening_by_suppressions(const FindingInfo& finding,
+                                                          const RefusalScope& scope,
+                                                          const Model& model,
+                                                          std::chrono::sys_seconds now);
 
 // Returns how the rule's `operations`, the suppressions and `severity` together weaken a refusal.
-[[nodiscard]] Weakening weakening_of(const Refusal& refusal, const RefusalScope& scope,
-                                     const Model& model, std::chrono::sys_seconds now);
+[[nodiscard]] Weakening compute_refusal_weakening(const Refusal& refusal, const RefusalScope& scope,
+                                                  const Model& model, std::chrono::sys_seconds now);
 
 }  // namespace tempo_admission::policy

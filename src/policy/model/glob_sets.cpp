@@ -14,15 +14,15 @@ namespace {
 
 constexpr std::string_view wildcards = "*?";
 
-bool is_plain_name(std::string_view glob) {
+bool has_no_wildcards(std::string_view glob) {
   return glob.find_first_of(wildcards) == std::string_view::npos;
 }
 
 // Returns whether some name may match both globs. If both have wildcards, only their fixed starts
 // and ends are compared: "a*" and "b*" share no name, but "a*" and "*b" may.
-bool may_share_name(std::string_view left, std::string_view right) {
-  if (is_plain_name(left)) return matches_glob(right, left);
-  if (is_plain_name(right)) return matches_glob(left, right);
+bool may_globs_match_same_name(std::string_view left, std::string_view right) {
+  if (has_no_wildcards(left)) return matches_glob(right, left);
+  if (has_no_wildcards(right)) return matches_glob(left, right);
   const auto literal_prefix = [](std::string_view glob) {
     return glob.substr(0, glob.find_first_of(wildcards));
   };
@@ -51,7 +51,7 @@ bool includes_glob(const Globs& outer, const std::string& inner) {
 bool may_overlap(const Globs& left, const Globs& right) {
   for (const std::string& left_glob : left)
     for (const std::string& right_glob : right)
-      if (may_share_name(left_glob, right_glob)) return true;
+      if (may_globs_match_same_name(left_glob, right_glob)) return true;
   return left.empty() || right.empty();
 }
 

@@ -32,7 +32,8 @@ Precedence precedence_of(const Limit& limit) {
 //
 // The other constraints of `general`, such as its pattern, must still apply to these tenants. So
 // the bound is moved from `general` into a new limit that excludes them. Returns the new limit.
-Limit split_off_bound(Bound min_or_max, Limit& general, const Globs& excepted) {
+Limit split_off_min_or_max_excluding_tenants(Bound min_or_max, Limit& general,
+                                             const Globs& excepted) {
   Limit bound_only = general;
   for (const Demand& demand : limit_demands) demand.remove_from(bound_only);
   bound_only.*min_or_max = std::exchange(general.*min_or_max, std::nullopt);
@@ -42,8 +43,8 @@ Limit split_off_bound(Bound min_or_max, Limit& general, const Globs& excepted) {
 
 // Records an ended exception in the limits that it used to replace. A refusal can then tell the
 // user that the exception has ended.
-void record_ended_exception(const Limit& exception, std::chrono::sys_days last_day,
-                            std::vector<Limit>& limits) {
+void record_expired_exception_in_limits(const Limit& exception, std::chrono::sys_days last_day,
+                                        std::vector<Limit>& limits) {
   for (Limit& general : limits) {
     const bool shares_a_bound = (exception.min && general.min) || (exception.max && general.max);
     if (shares_a_bound && takes_precedence(exception, general))
@@ -70,7 +71,7 @@ void apply_exceptions(Bound min_or_max, std::vector<Limit>& limits) {
     if (is_replaced_for_all)
       general.*min_or_max = std::nullopt;
     else if (!excepted.empty())
-      split_limits.push_back(split_off_bound(min_or_max, general, excepted));
+      split_limits.push_back(split_off_min_or_max_excluding_tenants(min_or_max, general, excepted));
   }
   limits.insert(limits.end(), split_limits.begin(), split_limits.end());
 }
@@ -99,7 +100,7 @@ std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
   });
   for (const Limit& limit : limits)
     if (limit.until && is_past(limit.until, now))
-      record_ended_exception(limit, *limit.until, limits);
+      record_expired_exception_in_limits(limit, *limit.until, limits);
   std::erase_if(limits, [&](const Limit& limit) { return is_past(limit.until, now); });
   for (const Bound min_or_max : {&Limit::min, &Limit::max}) apply_exceptions(min_or_max, limits);
   // Drop the limits that are now empty, because an exception has replaced their only `min` or

@@ -21,7 +21,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-void lower_modes_to_ceiling(Mode ceiling, Model& model) {
+void cap_all_rule_modes(Mode ceiling, Model& model) {
   const auto cap_each = [ceiling](auto& rules) {
     for (auto& rule : rules) rule.mode = under_ceiling(rule.mode, ceiling);
   };
@@ -33,8 +33,8 @@ void lower_modes_to_ceiling(Mode ceiling, Model& model) {
   model.loss_mode = under_ceiling(model.loss_mode, ceiling);
 }
 
-Policy make_capped_policy(Mode ceiling, Model model) {
-  lower_modes_to_ceiling(ceiling, model);
+Policy make_policy_with_capped_modes(Mode ceiling, Model model) {
+  cap_all_rule_modes(ceiling, model);
   return Policy(std::make_shared<const Model>(std::move(model)));
 }
 
@@ -45,9 +45,10 @@ Policy make_capped_policy(Mode ceiling, Model model) {
 // `Mode`, and stays empty if there are no entries.
 void set_namespace_modes(std::vector<NamespaceMode> entries, Model& model) {
   if (entries.empty()) return;
-  model.by_ceiling = {make_capped_policy(Mode::off, model), make_capped_policy(Mode::audit, model),
-                      make_capped_policy(Mode::warn, model),
-                      make_capped_policy(Mode::enforce, model)};
+  model.by_ceiling = {make_policy_with_capped_modes(Mode::off, model),
+                      make_policy_with_capped_modes(Mode::audit, model),
+                      make_policy_with_capped_modes(Mode::warn, model),
+                      make_policy_with_capped_modes(Mode::enforce, model)};
   model.namespace_modes = std::move(entries);
 }
 
@@ -61,7 +62,7 @@ Policy edited(const Policy& policy, const std::function<void(Model&)>& edit) {
 }
 
 Policy capped_at(Mode ceiling, const Policy& policy) {
-  return edited(policy, [ceiling](Model& model) { lower_modes_to_ceiling(ceiling, model); });
+  return edited(policy, [ceiling](Model& model) { cap_all_rule_modes(ceiling, model); });
 }
 
 const std::vector<NamespaceMode>& namespace_modes(const Policy& policy) {
@@ -70,7 +71,7 @@ const std::vector<NamespaceMode>& namespace_modes(const Policy& policy) {
 
 // Only the first 63 bytes of the name are matched. No real namespace has a longer name, and
 // truncating bounds the work for a forged one.
-Mode namespace_ceiling(const Policy& policy, std::string_view namespace_name) {
+Mode max_mode_in_namespace(const Policy& policy, std::string_view namespace_name) {
   constexpr std::size_t max_name_bytes = 63;
   if (namespace_name.empty()) return Mode::enforce;
   for (const NamespaceMode& entry : namespace_modes(policy))
@@ -86,9 +87,9 @@ Mode ceiling_of_unlisted(const Policy& policy) {
 
 const Policy& in_namespace(const Policy& policy, std::string_view namespace_name) {
   const std::vector<Policy>& capped_policies = policy.model().by_ceiling;
-  return capped_policies.empty()
-             ? policy
-             : capped_policies[static_cast<std::size_t>(namespace_ceiling(policy, namespace_name))];
+  return capped_policies.empty() ? policy
+                                 : capped_policies[static_cast<std::size_t>(
+                                       max_mode_in_namespace(policy, namespace_name))];
 }
 
 // If the request's namespace is only a guess, `namespaceModes` is ignored.
@@ -111,7 +112,7 @@ Mode strictest_mode(const Policy& policy) {
 }
 
 // A namespace that matches no entry of `namespaceModes` allows `enforce`.
-Mode highest_ceiling(const Policy& policy, const std::vector<std::string>& namespaces) {
+Mode max_mode_in_any_namespace(const Policy& policy, const std::vector<std::string>& namespaces) {
   Mode highest = Mode::off;
   // The first matching entry decides a namespace's mode. So once an entry matches all namespaces of
   // a glob, later entries cannot affect that glob, and it is removed from `remaining`.
@@ -126,7 +127,8 @@ Mode highest_ceiling(const Policy& policy, const std::vector<std::string>& names
 }
 
 Mode effective_mode(const Policy& policy) {
-  return under_ceiling(strictest_mode(policy), highest_ceiling(policy, /*namespaces=*/Globs()));
+  return under_ceiling(strictest_mode(policy),
+                       max_mode_in_any_namespace(policy, /*namespaces=*/Globs()));
 }
 
 }  // namespace tempo_admission::policy

@@ -38,10 +38,11 @@ std::optional<std::string_view> guess_intended_name(
   return std::nullopt;
 }
 
-MissedTarget make_label_miss(const ObjectFilter& filter, const kube::AdmissionRequest& request) {
+RuleMismatch describe_label_mismatch(const ObjectFilter& filter,
+                                     const kube::AdmissionRequest& request) {
   const kube::StringMap& labels = request.object.labels();
   const kube::SelectorRequirement* unmet = unmet_requirement(filter, labels);
-  MissedTarget miss{
+  RuleMismatch miss{
       .condition = TestedCondition::label,
       .explanation = missed_condition(filter, request),
       .matched_label_count = static_cast<std::size_t>(unmet - filter.selector.requirements.data())};
@@ -51,30 +52,30 @@ MissedTarget make_label_miss(const ObjectFilter& filter, const kube::AdmissionRe
   return miss;
 }
 
-std::optional<MissedTarget> explain_filter_miss(const ObjectFilter& filter,
-                                                const kube::AdmissionRequest& request) {
+std::optional<RuleMismatch> explain_filter_mismatch(const ObjectFilter& filter,
+                                                    const kube::AdmissionRequest& request) {
   switch (mismatch(filter, request.object, request)) {
     case Mismatch::none:
       break;
     case Mismatch::chart:
-      return MissedTarget{TestedCondition::chart, missed_condition(filter, request)};
+      return RuleMismatch{TestedCondition::chart, missed_condition(filter, request)};
     case Mismatch::labels:
-      return make_label_miss(filter, request);
+      return describe_label_mismatch(filter, request);
     case Mismatch::namespace_name:
-      return make_name_miss(TestedCondition::namespace_name, "namespace", filter.namespaces,
-                            {std::string(request.namespace_name)});
+      return describe_name_mismatch(TestedCondition::namespace_name, "namespace", filter.namespaces,
+                                    {std::string(request.namespace_name)});
     case Mismatch::name:
-      return make_name_miss(TestedCondition::name, "name", filter.names,
-                            {std::string(request.object.name())});
+      return describe_name_mismatch(TestedCondition::name, "name", filter.names,
+                                    {std::string(request.object.name())});
     case Mismatch::skipped:
-      return MissedTarget{TestedCondition::skipped_label, "skips what it selects (skipWhenLabel)"};
+      return RuleMismatch{TestedCondition::skipped_label, "skips what it selects (skipWhenLabel)"};
   }
   return std::nullopt;
 }
 
 }  // namespace
 
-std::optional<std::string_view> MissedTarget::find_similar_name() const {
+std::optional<std::string_view> RuleMismatch::find_similar_name() const {
   const std::vector<std::string_view> names(actual_names.begin(), actual_names.end());
   for (const std::string& name : expected_names)
     if (const auto suggestion = guess_intended_name(name, names); suggestion && suggestion != name)
@@ -82,13 +83,14 @@ std::optional<std::string_view> MissedTarget::find_similar_name() const {
   return std::nullopt;
 }
 
-std::string MissedTarget::format_message() const {
+std::string RuleMismatch::format_message() const {
   const auto suggestion = find_similar_name();
   return suggestion ? explanation + "; did you mean " + in_quotes(*suggestion) + '?' : explanation;
 }
 
-MissedTarget make_name_miss(TestedCondition condition, const std::string& noun,
-                            const Globs& expected_names, std::set<std::string> actual_names) {
+RuleMismatch describe_name_mismatch(TestedCondition condition, const std::string& noun,
+                                    const Globs& expected_names,
+                                    std::set<std::string> actual_names) {
   return {.condition = condition,
           .explanation = "is only for the " + noun + (expected_names.size() == 1 ? " " : "s ") +
                          first_few(expected_names, max_listed_names),
@@ -96,37 +98,37 @@ MissedTarget make_name_miss(TestedCondition condition, const std::string& noun,
           .actual_names = std::move(actual_names)};
 }
 
-std::optional<MissedTarget> explain_miss(const ServiceRule& rule,
-                                         const kube::AdmissionRequest& request) {
-  if (auto miss = explain_filter_miss(rule.filter, request)) return miss;
+std::optional<RuleMismatch> explain_rule_mismatch(const ServiceRule& rule,
+                                                  const kube::AdmissionRequest& request) {
+  if (auto miss = explain_filter_mismatch(rule.filter, request)) return miss;
   if (!takes_type(rule, request.object))
-    return MissedTarget{TestedCondition::content, type_wanted_by(rule)};
+    return RuleMismatch{TestedCondition::content, type_wanted_by(rule)};
   const std::vector<kube::ServicePort> ports = request.object.service_ports();
   if (rule.without_ports.first_in(ports) != nullptr)
-    return MissedTarget{TestedCondition::content,
+    return RuleMismatch{TestedCondition::content,
                         "is not for a Service with a port " + rule.without_ports.words()};
   if (!takes_ports(rule, ports)) {
-    MissedTarget miss{TestedCondition::content, "needs a TCP port " + rule.ports.words(),
+    RuleMismatch miss{TestedCondition::content, "needs a TCP port " + rule.ports.words(),
                       rule.ports.names};
     for (const kube::ServicePort& port : ports) miss.actual_names.emplace(port.name);
     return miss;
   }
   if (!has_any(rule.skip_when_annotation, request.object.annotations())) return std::nullopt;
-  return MissedTarget{TestedCondition::exemption, "skips what it selects (skipWhenAnnotation)"};
+  return RuleMismatch{TestedCondition::exemption, "skips what it selects (skipWhenAnnotation)"};
 }
 
-std::optional<MissedTarget> explain_miss(const TextRule& rule,
-                                         const kube::AdmissionRequest& request) {
-  if (auto miss = explain_filter_miss(rule.filter, request)) return miss;
+std::optional<RuleMismatch> explain_rule_mismatch(const TextRule& rule,
+                                                  const kube::AdmissionRequest& request) {
+  if (auto miss = explain_filter_mismatch(rule.filter, request)) return miss;
   if (std::ranges::any_of(rule.keys,
                           [&](const std::string& key) { return holds_key(request.object, key); }))
     return std::nullopt;
   std::set<std::string> keys;
   for (const auto& [key, value] : request.object.data().entries()) keys.emplace(key);
-  return make_name_miss(TestedCondition::content, "key", rule.keys, std::move(keys));
+  return describe_name_mismatch(TestedCondition::content, "key", rule.keys, std::move(keys));
 }
 
-void keep_closest_miss(const MissedTarget& miss, std::optional<MissedTarget>& closest) {
+void keep_closest_mismatch(const RuleMismatch& miss, std::optional<RuleMismatch>& closest) {
   if (!closest || std::tie(miss.condition, miss.matched_label_count) >
                       std::tie(closest->condition, closest->matched_label_count))
     closest = miss;

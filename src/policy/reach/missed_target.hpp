@@ -31,7 +31,7 @@ enum class TestedCondition : std::uint8_t {
   readable_file  // The tenant may be in a file that could not be read.
 };
 
-struct MissedTarget {
+struct RuleMismatch {
   TestedCondition condition = TestedCondition::chart;
   // A phrase to follow the rule's name, such as "is only for the namespace tracing".
   std::string explanation;
@@ -48,20 +48,21 @@ struct MissedTarget {
 
 // Explains that a rule or limit does not apply because the object has none of the expected names.
 // `noun` is the kind of name in the singular, such as "namespace".
-[[nodiscard]] MissedTarget make_name_miss(TestedCondition condition, const std::string& noun,
-                                          const Globs& expected_names,
-                                          std::set<std::string> actual_names);
+[[nodiscard]] RuleMismatch describe_name_mismatch(TestedCondition condition,
+                                                  const std::string& noun,
+                                                  const Globs& expected_names,
+                                                  std::set<std::string> actual_names);
 
 // Both overloads explain why the rule does not select the request's object, or return nullopt if it
 // does.
-[[nodiscard]] std::optional<MissedTarget> explain_miss(const ServiceRule& rule,
-                                                       const kube::AdmissionRequest& request);
-[[nodiscard]] std::optional<MissedTarget> explain_miss(const TextRule& rule,
-                                                       const kube::AdmissionRequest& request);
+[[nodiscard]] std::optional<RuleMismatch> explain_rule_mismatch(
+    const ServiceRule& rule, const kube::AdmissionRequest& request);
+[[nodiscard]] std::optional<RuleMismatch> explain_rule_mismatch(
+    const TextRule& rule, const kube::AdmissionRequest& request);
 
 // Keeps in `closest` the explanation for the object that came closest to matching a rule. Replaces
 // it with `miss` if that object came closer. If both failed the same condition, merges their actual
 // names.
-void keep_closest_miss(const MissedTarget& miss, std::optional<MissedTarget>& closest);
+void keep_closest_mismatch(const RuleMismatch& miss, std::optional<RuleMismatch>& closest);
 
 }  // namespace tempo_admission::policy

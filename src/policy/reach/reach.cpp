@@ -89,15 +89,15 @@ PolicyException describe_limit_exception(const Limit& limit) {
 // and apply wherever any rule checks Tempo's files.
 constexpr const TextRule* any_rule = nullptr;
 
-struct ReachTally {
+struct RuleMatchTally {
   Reach reach;
   const TextRule* rule = any_rule;
   const Limit* limit = nullptr;  // Null if the tally is for the rule itself.
-  std::optional<MissedTarget> closest_miss = {};
+  std::optional<RuleMismatch> closest_miss = {};
 };
 
 // Records how the rules apply to one object that may hold Tempo's files.
-struct FileHolder {
+struct RuleMatchesOfObject {
   std::string_view namespace_name;
   std::string_view name;
   bool is_secret = false;
@@ -108,13 +108,13 @@ struct FileHolder {
   // The tenant names, for each rule that selects the object.
   std::map<const TextRule*, TenantNames> tenants = {};
   // Why each of the other rules does not select the object.
-  std::map<const TextRule*, MissedTarget> misses = {};
+  std::map<const TextRule*, RuleMismatch> misses = {};
 };
 
 // Returns whether the policy limit that `tally` counts applies to the defaults in the object's
 // tempo.yaml. That includes a retention limit for specific tenants, because a tenant without an
 // entry in the overrides file inherits the default retention.
-bool limit_applies_to_defaults(const FileHolder& holder, const ReachTally& tally) {
+bool limit_applies_to_defaults(const RuleMatchesOfObject& holder, const RuleMatchTally& tally) {
   if (tally.limit == nullptr || !holder.has_config ||
       !holder.rules_limiting_defaults.contains(tally.rule))
     return false;
@@ -122,40 +122,42 @@ bool limit_applies_to_defaults(const FileHolder& holder, const ReachTally& tally
                                 : binds_defaults(*tally.limit);
 }
 
-MissedTarget make_tenant_miss(const FileHolder& holder, const Limit& limit,
-                              const TenantNames& tenant_names) {
+RuleMismatch describe_tenant_mismatch(const RuleMatchesOfObject& holder, const Limit& limit,
+                                      const TenantNames& tenant_names) {
   if (!holder.has_unreadable_tenants)
-    return make_name_miss(TestedCondition::tenant, "tenant", limit.tenants, tenant_names);
+    return describe_name_mismatch(TestedCondition::tenant, "tenant", limit.tenants, tenant_names);
   return {TestedCondition::readable_file, "finds no tenant, because the overrides file in " +
                                               std::string(holder.namespace_name) + '/' +
                                               std::string(holder.name) + " is unreadable"};
 }
 
-void count_reach(const FileHolder& holder, ReachTally& tally) {
+void add_object_to_match_tally(const RuleMatchesOfObject& holder, RuleMatchTally& tally) {
   const auto selected = holder.tenants.find(tally.rule);
   const bool limits_defaults = limit_applies_to_defaults(holder, tally);
   if (const auto miss = holder.misses.find(tally.rule); miss != holder.misses.end())
-    keep_closest_miss(miss->second, tally.closest_miss);
+    keep_closest_mismatch(miss->second, tally.closest_miss);
   if (selected == holder.tenants.end() && !limits_defaults) return;
   static const Limit unrestricted_scope{};
   const Limit& scope = tally.limit != nullptr ? *tally.limit : unrestricted_scope;
   if (!scope.namespaces.empty() && !matches_any(scope.namespaces, holder.namespace_name))
-    return keep_closest_miss(make_name_miss(TestedCondition::namespace_of_limit, "namespace",
-                                            scope.namespaces, {std::string(holder.namespace_name)}),
-                             tally.closest_miss);
+    return keep_closest_mismatch(
+        describe_name_mismatch(TestedCondition::namespace_of_limit, "namespace", scope.namespaces,
+                               {std::string(holder.namespace_name)}),
+        tally.closest_miss);
   if (limits_defaults) ++tally.reach.defaults;
   if (selected == holder.tenants.end()) return;
   const auto tenant_count = std::ranges::count_if(
       selected->second, [&](const std::string& name) { return is_under_limit(name, scope); });
   if (tenant_count == 0 && !scope.tenants.empty())
-    return keep_closest_miss(make_tenant_miss(holder, scope, selected->second), tally.closest_miss);
+    return keep_closest_mismatch(describe_tenant_mismatch(holder, scope, selected->second),
+                                 tally.closest_miss);
   tally.reach.tenants += static_cast<std::size_t>(tenant_count);
   ++(holder.is_secret ? tally.reach.secrets : tally.reach.config_maps);
 }
 
 // Returns the final counts for a rule or limit, with an explanation if it applies to nothing.
 // `object_kind` is the kind of object that the rule is for, such as "Service".
-Reach finish_reach(const ReachTally& tally, const std::string& object_kind) {
+Reach summarize_match_tally(const RuleMatchTally& tally, const std::string& object_kind) {
   Reach reach = tally.reach;
   // A retention limit for a tenant that has no overrides still applies to the defaults, which may
   // be intended. Report it only if another tenant has a similar name, which suggests a typo.
@@ -173,21 +175,21 @@ Reach finish_reach(const ReachTally& tally, const std::string& object_kind) {
   return reach;
 }
 
-class ReachCounter {
+class RuleMatchCounter {
  public:
-  ReachCounter(const Policy& policy, std::optional<std::chrono::sys_seconds> now)
+  RuleMatchCounter(const Policy& policy, std::optional<std::chrono::sys_seconds> now)
       : policy_(policy), now_(now) {
     for (const ServiceRule& rule : model_.services)
       if (is_user_defined_rule(rule, built_in_model().services))
-        service_tallies_.emplace_back(&rule, ReachTally{{"services/" + rule.name}});
+        service_tallies_.emplace_back(&rule, RuleMatchTally{{"services/" + rule.name}});
     for (const TextRule& rule : model_.texts) {
       const std::string name =
           (rule.format == TextFormat::config ? "configs/" : "tenants/") + rule.name;
       if (is_user_defined_rule(rule, built_in_model().texts))
         file_tallies_.push_back({{name}, &rule});
-      if (rule.mode != Mode::off) add_limit_tallies(name, &rule, rule.limits);
+      if (rule.mode != Mode::off) add_tally_for_each_policy_limit(name, &rule, rule.limits);
     }
-    add_limit_tallies("retention", any_rule, model_.retention);
+    add_tally_for_each_policy_limit("retention", any_rule, model_.retention);
   }
 
   void add(const ScannedObject& scanned) {
@@ -201,10 +203,10 @@ class ReachCounter {
       add_config_map(request, scanned);
   }
 
-  void add(const PlannedFile& file) {
-    FileHolder holder{.namespace_name = file.namespace_name,
-                      .name = file.object.name,
-                      .is_secret = file.text.is_secret};
+  void add(const FileOutsideConfigMap& file) {
+    RuleMatchesOfObject holder{.namespace_name = file.namespace_name,
+                               .name = file.object.name,
+                               .is_secret = file.text.is_secret};
     for (const std::size_t index :
          find_rules_for_planned_object(model_, file.text.format, file.object, file.namespace_name))
       if (const TextRule& rule = model_.texts[index]; rule.wants_secrets || !holder.is_secret)
@@ -214,15 +216,15 @@ class ReachCounter {
     for (const std::size_t index :
          find_rules_for_planned_object(model_, TextFormat::overrides, {}, file.namespace_name))
       holder.rules_limiting_defaults.insert(&model_.texts[index]);
-    for (ReachTally& tally : file_tallies_) count_reach(holder, tally);
+    for (RuleMatchTally& tally : file_tallies_) add_object_to_match_tally(holder, tally);
   }
 
   [[nodiscard]] std::vector<Reach> rows() const {
     std::vector<Reach> rows;
     for (const auto& [rule, tally] : service_tallies_)
-      rows.push_back(finish_reach(tally, "Service"));
-    for (const ReachTally& tally : file_tallies_)
-      rows.push_back(finish_reach(tally, "checked file"));
+      rows.push_back(summarize_match_tally(tally, "Service"));
+    for (const RuleMatchTally& tally : file_tallies_)
+      rows.push_back(summarize_match_tally(tally, "checked file"));
     return rows;
   }
 
@@ -230,8 +232,8 @@ class ReachCounter {
   // Adds a counter for each active limit of the policy. If a setting has moved between Tempo
   // versions, its limit is stored once for each path. Those copies have the same position in the
   // policy file, and share one counter.
-  void add_limit_tallies(const std::string& name, const TextRule* rule,
-                         const std::vector<Limit>& limits) {
+  void add_tally_for_each_policy_limit(const std::string& name, const TextRule* rule,
+                                       const std::vector<Limit>& limits) {
     std::set<Position> seen;
     for (const Limit& limit : limits) {
       if (limit.mode == Mode::off || is_past(limit.until, now_) ||
@@ -245,42 +247,44 @@ class ReachCounter {
     }
   }
 
-  [[nodiscard]] std::optional<MissedTarget> explain_scanned_miss(
+  [[nodiscard]] std::optional<RuleMismatch> explain_why_rule_skips_object(
       const auto& rule, const kube::AdmissionRequest& request, const ScannedObject& scanned) const {
-    if (auto miss = explain_miss(rule, request)) return miss;
+    if (auto miss = explain_rule_mismatch(rule, request)) return miss;
     if (matches_any(model_.exempt.namespaces, request.namespace_name) ||
-        namespace_ceiling(policy_, request.namespace_name) == Mode::off)
-      return MissedTarget{TestedCondition::exemption, "selects only objects in exempt namespaces"};
+        max_mode_in_namespace(policy_, request.namespace_name) == Mode::off)
+      return RuleMismatch{TestedCondition::exemption, "selects only objects in exempt namespaces"};
     if (scanned.is_sent) return std::nullopt;
-    return MissedTarget{TestedCondition::exemption,
+    return RuleMismatch{TestedCondition::exemption,
                         "selects only objects that the webhook's selectors leave out"};
   }
 
   void add_service(const kube::AdmissionRequest& request, const ScannedObject& scanned) {
     for (auto& [rule, tally] : service_tallies_) {
-      if (const auto miss = explain_scanned_miss(*rule, request, scanned))
-        keep_closest_miss(*miss, tally.closest_miss);
+      if (const auto miss = explain_why_rule_skips_object(*rule, request, scanned))
+        keep_closest_mismatch(*miss, tally.closest_miss);
       else
         ++tally.reach.services;
     }
   }
 
   void add_config_map(const kube::AdmissionRequest& request, const ScannedObject& scanned) {
-    FileHolder holder{.namespace_name = request.namespace_name, .name = request.object.name()};
+    RuleMatchesOfObject holder{.namespace_name = request.namespace_name,
+                               .name = request.object.name()};
     for (const TextRule& rule : model_.texts) {
       if (rule.mode == Mode::off) continue;
       if (rule.format == TextFormat::overrides && is_one_of("overrides.yaml", rule.keys) &&
           selects(rule.filter, request.object, request))
         holder.rules_limiting_defaults.insert(&rule);
-      if (auto miss = explain_scanned_miss(rule, request, scanned))
+      if (auto miss = explain_why_rule_skips_object(rule, request, scanned))
         holder.misses.emplace(&rule, *std::move(miss));
       else
         add_files(rule, request.object, holder);
     }
-    for (ReachTally& tally : file_tallies_) count_reach(holder, tally);
+    for (RuleMatchTally& tally : file_tallies_) add_object_to_match_tally(holder, tally);
   }
 
-  void add_files(const TextRule& rule, const kube::Object& config_map, FileHolder& holder) const {
+  void add_files(const TextRule& rule, const kube::Object& config_map,
+                 RuleMatchesOfObject& holder) const {
     Effort effort(model_.text_steps);
     yaml::Limits yaml_limits = model_.text_limits;
     yaml_limits.effort = &effort;
@@ -291,7 +295,7 @@ class ReachCounter {
 
   // `config_map` is absent if the file comes from an operator resource or a Secret.
   void add_file(const TextRule& rule, std::string_view text, const kube::Object& config_map,
-                FileHolder& holder) const {
+                RuleMatchesOfObject& holder) const {
     TenantNames& tenants = holder.tenants[&rule];
     holder.has_config |= rule.format == TextFormat::config;
     if (rule.format != TextFormat::overrides) return;
@@ -308,18 +312,18 @@ class ReachCounter {
   const Model& model_ = policy_.model();
   std::optional<std::chrono::sys_seconds> now_;
   kube::JsonReader reader_;
-  std::vector<std::pair<const ServiceRule*, ReachTally>> service_tallies_;
-  std::vector<ReachTally> file_tallies_;
+  std::vector<std::pair<const ServiceRule*, RuleMatchTally>> service_tallies_;
+  std::vector<RuleMatchTally> file_tallies_;
 };
 
 }  // namespace
 
-std::vector<Reach> compute_reach(const Policy& policy, std::optional<std::chrono::sys_seconds> now,
-                                 const std::vector<ScannedObject>& objects,
-                                 const std::vector<PlannedFile>& files) {
-  ReachCounter counter(policy, now);
+std::vector<Reach> count_matches_of_rules_and_limits(
+    const Policy& policy, std::optional<std::chrono::sys_seconds> now,
+    const std::vector<ScannedObject>& objects, const std::vector<FileOutsideConfigMap>& files) {
+  RuleMatchCounter counter(policy, now);
   for (const ScannedObject& object : objects) counter.add(object);
-  for (const PlannedFile& file : files) counter.add(file);
+  for (const FileOutsideConfigMap& file : files) counter.add(file);
   return counter.rows();
 }
 
@@ -327,7 +331,7 @@ std::vector<std::string> explain_unmatched_user_rules(const Policy& policy,
                                                       const kube::AdmissionRequest& service) {
   std::vector<std::string> sentences;
   for (const ServiceRule& rule : policy.model().services)
-    if (const auto miss = explain_miss(rule, service);
+    if (const auto miss = explain_rule_mismatch(rule, service);
         miss && is_user_defined_rule(rule, built_in_model().services))
       sentences.push_back("rule " + in_quotes(rule.name) + ' ' + miss->format_message());
   return sentences;

@@ -36,7 +36,7 @@ std::string digest_of_value(std::string_view value) {
 
 // The built-in values are repeated here from presets/default.yaml, because the loaded policy may
 // have overridden them.
-std::optional<std::string_view> value_of_built_in_rule(const DesiredAnnotation& desired) {
+std::optional<std::string_view> find_built_in_annotation_value(const DesiredAnnotation& desired) {
   const std::string& key = desired.annotation->key;
   const std::string& rule = desired.rule->name;
   if (is_one_of(rule, {"component-metrics", "single-binary-metrics", "bitnami-metrics"})) {
@@ -51,7 +51,7 @@ std::optional<std::string_view> value_of_built_in_rule(const DesiredAnnotation& 
 
 // Decides by the source of the value: a file, a template such as "{{ namespace }}", or fixed text.
 // Only values that the webhook can recognize in another way need no entry.
-bool needs_record_entry(const DesiredAnnotation& desired) {
+bool must_be_tracked_as_webhook_added(const DesiredAnnotation& desired) {
   const auto& [key, source] = *desired.annotation;
   const bool is_from_file = std::holds_alternative<InjectedValue>(source);
   if (is_from_file) return true;
@@ -59,7 +59,7 @@ bool needs_record_entry(const DesiredAnnotation& desired) {
   // webhook recognizes that value as its own by comparing it with the stored Service's port.
   if (desired.depends_on_service()) return key != scraped_port_key;
   const auto fixed_text = std::get<ValueTemplate>(source).literal();
-  return fixed_text != value_of_built_in_rule(desired);
+  return fixed_text != find_built_in_annotation_value(desired);
 }
 
 // Parses the lines "KEY RULE DIGEST". Anyone can edit this annotation, so the number of lines is

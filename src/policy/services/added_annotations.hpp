@@ -17,11 +17,11 @@ namespace tempo_admission::policy {
 // Returns the fixed value that the built-in rule with the same name as `desired.rule` gives this
 // annotation, such as "/metrics" for prometheus.io/path. Returns nullopt if there is none. The
 // webhook recognizes such a value as its own without an entry in tempo-admission.io/added.
-[[nodiscard]] std::optional<std::string_view> value_of_built_in_rule(
+[[nodiscard]] std::optional<std::string_view> find_built_in_annotation_value(
     const DesiredAnnotation& desired);
 // Returns whether the webhook must list this annotation in tempo-admission.io/added in order to
 // recognize the value as its own later.
-[[nodiscard]] bool needs_record_entry(const DesiredAnnotation& desired);
+[[nodiscard]] bool must_be_tracked_as_webhook_added(const DesiredAnnotation& desired);
 
 // Reads and writes the annotation tempo-admission.io/added, which lists the values that the webhook
 // has added. Each line is "KEY RULE DIGEST": the key of an annotation, the name of the rule that

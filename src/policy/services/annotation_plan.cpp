@@ -61,7 +61,7 @@ AnnotationPlan::AnnotationPlan(ServiceWrite& write) : write_(write) {
   additions_.reserve(write.desired_annotations().effective().size());
   for (const DesiredAnnotation& desired : write.desired_annotations().effective())
     plan_annotation(desired);
-  drop_scraping_without_port();
+  drop_prometheus_annotations_without_port();
   drop_additions_if_too_large();
 }
 
@@ -86,12 +86,13 @@ void AnnotationPlan::plan_annotation(const DesiredAnnotation& desired) {
         {.desired = desired, .value = present, .desired_value = std::move(desired_value)});
 }
 
-bool AnnotationPlan::should_put_back(const DesiredAnnotation& desired, std::string_view stored,
-                                     std::string_view desired_value) const {
+bool AnnotationPlan::should_restore_removed_annotation(const DesiredAnnotation& desired,
+                                                       std::string_view stored,
+                                                       std::string_view desired_value) const {
   // Restoring the stored value is usually needless, because the rule adds `desired_value` again.
   // There are two exceptions. A rule with `operations: [CREATE]` must not add a new value in an
   // update. And on a load balancer, a new value could make the cloud provider replace it.
-  if (desired.may_add && !write_.is_live_load_balancer()) return false;
+  if (desired.may_add && !write_.is_existing_load_balancer()) return false;
   // Do not restore a value that is derived from the Service, such as a port. Such a value is
   // computed again, even for a load balancer.
   if (write_.may_replace_after_service_change(desired, stored)) return false;
@@ -106,7 +107,8 @@ bool AnnotationPlan::should_put_back(const DesiredAnnotation& desired, std::stri
 void AnnotationPlan::plan_missing_annotation(const DesiredAnnotation& desired,
                                              std::string desired_value) {
   const auto stored = write_.stored().annotations().find(desired.annotation->key);
-  const bool is_put_back = stored && should_put_back(desired, *stored, desired_value);
+  const bool is_put_back =
+      stored && should_restore_removed_annotation(desired, *stored, desired_value);
   if (is_put_back && *stored != desired_value) {
     // The patch restores the stored value, which is not the rule's value. So this is both a value
     // to write and a difference to report.
@@ -121,12 +123,12 @@ void AnnotationPlan::plan_missing_annotation(const DesiredAnnotation& desired,
 // If a rule cannot fill in prometheus.io/port, drops all of that rule's prometheus.io/ additions,
 // because Prometheus would otherwise scrape every port. The additions of other rules stay, so that
 // a failing rule in `audit` cannot cancel the patch of a rule in `enforce`.
-void AnnotationPlan::drop_scraping_without_port() {
-  for (const Deviation& deviation : deviations_) {
+void AnnotationPlan::drop_prometheus_annotations_without_port() {
+  for (const AnnotationDeviation& deviation : deviations_) {
     const bool port_stays_absent =
         !deviation.value && deviation.desired.annotation->key == scraped_port_key;
     if (!port_stays_absent) continue;
-    std::erase_if(additions_, [&](const Addition& addition) {
+    std::erase_if(additions_, [&](const AnnotationAddition& addition) {
       return addition.desired.rule == deviation.desired.rule &&
              addition.desired.annotation->key.starts_with("prometheus.io/");
     });
@@ -138,13 +140,13 @@ void AnnotationPlan::drop_additions_if_too_large() {
   if (additions_.empty()) return;
   const std::size_t bytes = bytes_after_patch();
   if (bytes <= kube::total_annotation_limit_bytes) return;
-  overflow_ = Overflow{.rule = additions_.front().desired.rule, .bytes = bytes};
+  overflow_ = AnnotationSizeOverflow{.rule = additions_.front().desired.rule, .bytes = bytes};
   additions_.clear();
 }
 
 std::size_t AnnotationPlan::bytes_after_patch() const {
   std::size_t bytes = write_.service().annotations().total_bytes();
-  for (const Addition& addition : additions_) {
+  for (const AnnotationAddition& addition : additions_) {
     bytes += addition.value.size();
     bytes = addition.replaced ? bytes - addition.replaced->size()
                               : bytes + addition.desired.annotation->key.size();
@@ -152,8 +154,8 @@ std::size_t AnnotationPlan::bytes_after_patch() const {
   return bytes;
 }
 
-const Addition* AnnotationPlan::find_addition(const DesiredAnnotation& desired) const {
-  for (const Addition& addition : additions_)
+const AnnotationAddition* AnnotationPlan::find_addition(const DesiredAnnotation& desired) const {
+  for (const AnnotationAddition& addition : additions_)
     if (addition.desired.annotation == desired.annotation && addition.desired.rule == desired.rule)
       return &addition;
   return nullptr;
@@ -161,8 +163,8 @@ const Addition* AnnotationPlan::find_addition(const DesiredAnnotation& desired) 
 
 // Returns the value that the plan gives the annotation, or else the Service's present value, or "".
 std::string_view AnnotationPlan::value_after_patch(std::string_view key) const {
-  const Addition* unenforced_addition = nullptr;
-  for (const Addition& addition : additions_) {
+  const AnnotationAddition* unenforced_addition = nullptr;
+  for (const AnnotationAddition& addition : additions_) {
     if (addition.desired.annotation->key != key) continue;
     if (addition.desired.is_enforced()) return addition.value;
     // This rule only warns or audits, so its value is never written. If the key is missing, the
@@ -178,61 +180,65 @@ namespace {
 // Computes the new contents of the "record": the annotation tempo-admission.io/added, by which the
 // webhook recognizes its own values in later writes. Each entry has a key, a rule name and a digest
 // of the value.
-class RecordUpdate {
+class TrackingAnnotationUpdate {
  public:
-  RecordUpdate(ServiceWrite& write, const AnnotationPlan& plan) : write_(write), plan_(plan) {}
+  TrackingAnnotationUpdate(ServiceWrite& write, const AnnotationPlan& plan)
+      : write_(write), plan_(plan) {}
 
   // Returns whether the patch should create or update the annotation tempo-admission.io/added.
   [[nodiscard]] bool is_needed() const {
     const std::vector<DesiredAnnotation>& desired_annotations =
         write_.desired_annotations().effective();
     // There is nothing to list if all values are the well-known values of built-in rules.
-    if (!request_has_record() && std::ranges::none_of(desired_annotations, needs_record_entry))
+    if (!request_has_tracking_annotation() &&
+        std::ranges::none_of(desired_annotations, must_be_tracked_as_webhook_added))
       return false;
     // If the patch changes a value that tempo-admission.io/added lists, its entry must change too.
     // Otherwise the webhook would not recognize the new value as its own later.
-    for (const Addition& addition : plan_.additions())
-      if (patches_recorded_key(addition.desired)) return true;
+    for (const AnnotationAddition& addition : plan_.additions())
+      if (patch_changes_tracked_annotation(addition.desired)) return true;
     // Leave tempo-admission.io/added alone if a client owns it, as after a restore from a backup.
-    if (may_belong_to_client(added_annotation)) return false;
+    if (may_be_owned_by_api_client(added_annotation)) return false;
     // A cloud provider may react to any new annotation on a load balancer, so do not patch one only
     // to write tempo-admission.io/added.
-    if (plan_.additions().empty() && write_.is_live_load_balancer()) return false;
+    if (plan_.additions().empty() && write_.is_existing_load_balancer()) return false;
     return std::ranges::any_of(desired_annotations, &DesiredAnnotation::is_enforced);
   }
 
   // Returns the new contents of tempo-admission.io/added. The webhook's new values get entries, and
   // annotations that no longer exist lose theirs.
-  [[nodiscard]] AddedAnnotations new_record() const {
+  [[nodiscard]] AddedAnnotations build_updated_tracking_annotation() const {
     // Starts from the entries in the request's Service, or else those in the stored Service.
     AddedAnnotations record = write_.record();
     for (const DesiredAnnotation& desired : write_.desired_annotations().effective()) {
       const auto& key = desired.annotation->key;
-      if (!needs_record_entry(desired) && !record.has(key)) continue;
+      if (!must_be_tracked_as_webhook_added(desired) && !record.has(key)) continue;
       const std::string_view value = plan_.value_after_patch(key);
       const bool is_value_recorded = !record.rule_of(key, value).empty();
-      if (!is_value_recorded && is_webhook_value_after_patch(desired)) record.set(desired, value);
+      if (!is_value_recorded && will_webhook_own_value_after_patch(desired))
+        record.set(desired, value);
     }
     record.keep_if([&](std::string_view key) { return !plan_.value_after_patch(key).empty(); });
     return record;
   }
 
  private:
-  [[nodiscard]] bool request_has_record() const {
+  [[nodiscard]] bool request_has_tracking_annotation() const {
     return write_.service().annotations().contains(added_annotation);
   }
 
   // Returns false only if managedFields show that no client, such as Helm, owns the annotation.
-  [[nodiscard]] bool may_belong_to_client(std::string_view key) const {
+  [[nodiscard]] bool may_be_owned_by_api_client(std::string_view key) const {
     return kube::author_of_annotation(write_.service(), key) != kube::Author::webhook;
   }
 
-  [[nodiscard]] bool patches_recorded_key(const DesiredAnnotation& desired) const {
+  [[nodiscard]] bool patch_changes_tracked_annotation(const DesiredAnnotation& desired) const {
     const bool is_patched = desired.is_enforced() && plan_.find_addition(desired) != nullptr;
-    return is_patched && request_has_record() && write_.record().has(desired.annotation->key);
+    return is_patched && request_has_tracking_annotation() &&
+           write_.record().has(desired.annotation->key);
   }
 
-  [[nodiscard]] bool is_webhook_value_after_patch(const DesiredAnnotation& desired) const {
+  [[nodiscard]] bool will_webhook_own_value_after_patch(const DesiredAnnotation& desired) const {
     if (!desired.is_enforced()) return false;
     const auto& key = desired.annotation->key;
     const bool has_value_of_rule =
@@ -240,7 +246,7 @@ class RecordUpdate {
     if (!has_value_of_rule) return false;
     // A client such as Helm may have set the same value as the rule. The webhook must not claim
     // that value as its own, unless this patch overwrites a value that the webhook added earlier.
-    return !may_belong_to_client(key) || patches_recorded_key(desired);
+    return !may_be_owned_by_api_client(key) || patch_changes_tracked_annotation(desired);
   }
 
   ServiceWrite& write_;
@@ -251,10 +257,10 @@ class RecordUpdate {
 
 // Returns the new text of the annotation tempo-admission.io/added. Returns nullopt if that
 // annotation needs no change, or if it would make the annotations too large.
-std::optional<std::string> AnnotationPlan::record_to_write() const {
-  const RecordUpdate update(write_, *this);
+std::optional<std::string> AnnotationPlan::build_tracking_annotation_if_changed() const {
+  const TrackingAnnotationUpdate update(write_, *this);
   if (!update.is_needed()) return std::nullopt;
-  std::string text = update.new_record().text();
+  std::string text = update.build_updated_tracking_annotation().text();
   const auto text_in_request = write_.service().annotations().find(added_annotation);
   const std::size_t bytes = bytes_after_patch() + added_annotation.size() + text.size();
   if (bytes > kube::total_annotation_limit_bytes || text == text_in_request.value_or(""))
@@ -268,13 +274,13 @@ void AnnotationPlan::move_patches_into(Decision& decision) && {
   const kube::StringMap present = write_.service().annotations();
   AnnotationPatch enforced_patch(present);
   AnnotationPatch unenforced_patch(present);
-  if (auto record = record_to_write()) {
+  if (auto record = build_tracking_annotation_if_changed()) {
     if (present.contains(added_annotation))
       enforced_patch.replace(added_annotation, *std::move(record));
     else
       enforced_patch.add(added_annotation, *std::move(record));
   }
-  for (Addition& addition : additions_) {
+  for (AnnotationAddition& addition : additions_) {
     const DesiredAnnotation& desired = addition.desired;
     decision.rules[desired.rule_index].would_patch = true;
     AnnotationPatch& patch = desired.is_enforced() ? enforced_patch : unenforced_patch;

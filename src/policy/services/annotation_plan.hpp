@@ -20,14 +20,14 @@
 namespace tempo_admission::policy {
 
 // A value that the patch writes, because the annotation is missing or outdated.
-struct Addition {
+struct AnnotationAddition {
   DesiredAnnotation desired;
   std::string value;
   std::optional<std::string_view> replaced = std::nullopt;  // The outdated value, if any.
 };
 
 // An annotation that will still differ from its desired value after the patch.
-struct Deviation {
+struct AnnotationDeviation {
   DesiredAnnotation desired;
   // The value that the Service keeps, or nullopt if the annotation stays absent.
   std::optional<std::string_view> value;
@@ -38,7 +38,7 @@ struct Deviation {
 };
 
 // Records that all additions were dropped, because they would make the annotations too large.
-struct Overflow {
+struct AnnotationSizeOverflow {
   const ServiceRule* rule;  // The rule of the first addition.
   std::size_t bytes;        // The total size that the annotations would have had.
 };
@@ -54,11 +54,11 @@ class AnnotationPlan {
  public:
   explicit AnnotationPlan(ServiceWrite& write);
 
-  [[nodiscard]] const std::vector<Addition>& additions() const { return additions_; }
-  [[nodiscard]] const std::vector<Deviation>& deviations() const { return deviations_; }
-  [[nodiscard]] const std::optional<Overflow>& overflow() const { return overflow_; }
+  [[nodiscard]] const std::vector<AnnotationAddition>& additions() const { return additions_; }
+  [[nodiscard]] const std::vector<AnnotationDeviation>& deviations() const { return deviations_; }
+  [[nodiscard]] const std::optional<AnnotationSizeOverflow>& overflow() const { return overflow_; }
   // Returns the planned addition for `desired`, or null if there is none.
-  [[nodiscard]] const Addition* find_addition(const DesiredAnnotation& desired) const;
+  [[nodiscard]] const AnnotationAddition* find_addition(const DesiredAnnotation& desired) const;
   // Returns the value of the annotation after the patch, or "" if there is none. A missing
   // annotation counts as added even if its rule only warns or audits.
   [[nodiscard]] std::string_view value_after_patch(std::string_view key) const;
@@ -71,21 +71,22 @@ class AnnotationPlan {
   void plan_annotation(const DesiredAnnotation& desired);
   void plan_missing_annotation(const DesiredAnnotation& desired, std::string desired_value);
   // Returns whether to restore the `stored` value of an annotation that an update removes.
-  [[nodiscard]] bool should_put_back(const DesiredAnnotation& desired, std::string_view stored,
-                                     std::string_view desired_value) const;
+  [[nodiscard]] bool should_restore_removed_annotation(const DesiredAnnotation& desired,
+                                                       std::string_view stored,
+                                                       std::string_view desired_value) const;
   // Drops a rule's prometheus.io/ additions if the rule cannot fill in prometheus.io/port.
-  void drop_scraping_without_port();
+  void drop_prometheus_annotations_without_port();
   void drop_additions_if_too_large();
   [[nodiscard]] std::size_t bytes_after_patch() const;
 
   // Returns the new text of tempo-admission.io/added, the annotation that lists the values which
   // the webhook has added. Returns nullopt if the patch should not change that annotation.
-  [[nodiscard]] std::optional<std::string> record_to_write() const;
+  [[nodiscard]] std::optional<std::string> build_tracking_annotation_if_changed() const;
 
   ServiceWrite& write_;
-  std::vector<Addition> additions_;
-  std::vector<Deviation> deviations_;
-  std::optional<Overflow> overflow_;
+  std::vector<AnnotationAddition> additions_;
+  std::vector<AnnotationDeviation> deviations_;
+  std::optional<AnnotationSizeOverflow> overflow_;
 };
 
 }  // namespace tempo_admission::policy

@@ -31,7 +31,7 @@ namespace tempo_admission::policy {
 namespace {
 
 // How close a rule came to selecting a Service. A greater value is closer.
-enum class Closeness : std::uint8_t {
+enum class RuleMatchCloseness : std::uint8_t {
   other_component,  // The rule selects other labels or another chart.
   other_ports,
   other_type,
@@ -39,7 +39,7 @@ enum class Closeness : std::uint8_t {
 };
 
 struct MissedCondition {
-  Closeness closeness;
+  RuleMatchCloseness closeness;
   std::string description;  // Completes a sentence that starts with the rule's name.
 };
 
@@ -77,26 +77,27 @@ std::vector<MissedCondition> find_missed_conditions(const ServiceRule& rule, con
   const std::vector<kube::ServicePort> ports = request.object.service_ports();
   std::vector<MissedCondition> missed;
   if (rule.mode == Mode::off)
-    missed.push_back({.closeness = Closeness::only_restricted, .description = "is off"});
+    missed.push_back({.closeness = RuleMatchCloseness::only_restricted, .description = "is off"});
   if (const Mismatch cause = mismatch(rule.filter, request.object, request);
       cause != Mismatch::none) {
     const bool is_for_other_component = cause == Mismatch::labels || cause == Mismatch::chart;
-    missed.push_back({.closeness = is_for_other_component ? Closeness::other_component
-                                                          : Closeness::only_restricted,
+    missed.push_back({.closeness = is_for_other_component ? RuleMatchCloseness::other_component
+                                                          : RuleMatchCloseness::only_restricted,
                       .description = missed_condition(rule.filter, request)});
   }
   if (!takes_type(rule, request.object))
-    missed.push_back({.closeness = Closeness::other_type, .description = type_wanted_by(rule)});
-  if (!rule.ports.empty() && rule.ports.first_in(ports) == nullptr)
     missed.push_back(
-        {.closeness = Closeness::other_ports, .description = describe_required_port(rule, ports)});
+        {.closeness = RuleMatchCloseness::other_type, .description = type_wanted_by(rule)});
+  if (!rule.ports.empty() && rule.ports.first_in(ports) == nullptr)
+    missed.push_back({.closeness = RuleMatchCloseness::other_ports,
+                      .description = describe_required_port(rule, ports)});
   if (rule.without_ports.first_in(ports) != nullptr)
     missed.push_back(
-        {.closeness = Closeness::other_ports,
+        {.closeness = RuleMatchCloseness::other_ports,
          .description = "is not for a Service with a port " + rule.without_ports.words()});
   // If every other condition is met, only the rule's `operations` can have left the Service out.
   if (missed.empty())
-    missed.push_back({.closeness = Closeness::only_restricted,
+    missed.push_back({.closeness = RuleMatchCloseness::only_restricted,
                       .description = "adds nothing in this operation (operations)"});
   return missed;
 }
@@ -125,7 +126,7 @@ std::optional<std::string> explain_annotation_opt_out(const DesiredAnnotations& 
 
 // Returns the policy's rules for Services, plus the built-in rules that the user has turned off.
 // Loading removes those, but the explanation must be able to say that such a rule "is off".
-std::vector<ServiceRule> service_rules_including_removed(const Model& model) {
+std::vector<ServiceRule> list_service_rules_including_disabled(const Model& model) {
   std::vector<ServiceRule> rules = model.services;
   for (const ServiceRule& built_in_rule : built_in_model().services)
     if (is_one_of(built_in_rule.name, model.removed_rules))
@@ -133,21 +134,21 @@ std::vector<ServiceRule> service_rules_including_removed(const Model& model) {
   return rules;
 }
 
-struct NearMiss {
+struct AlmostMatchingRule {
   std::size_t misses = 0;
-  Closeness closeness = Closeness::other_component;
+  RuleMatchCloseness closeness = RuleMatchCloseness::other_component;
   bool is_off = false;
   std::string sentence;  // The name of the rule, followed by its first missed condition.
 };
 
 // Returns the rule that comes closest to selecting the Service: the one with the fewest unmet
-// conditions. `Closeness` breaks a tie. Returns nullopt if there are no rules.
-std::optional<NearMiss> find_nearest_miss(const std::vector<ServiceRule>& rules,
-                                          const Review& review) {
-  std::optional<NearMiss> nearest;
+// conditions. `RuleMatchCloseness` breaks a tie. Returns nullopt if there are no rules.
+std::optional<AlmostMatchingRule> find_rule_closest_to_matching(
+    const std::vector<ServiceRule>& rules, const Review& review) {
+  std::optional<AlmostMatchingRule> nearest;
   for (const ServiceRule& rule : rules) {
     const auto missed = find_missed_conditions(rule, review);
-    const Closeness closeness = missed.front().closeness;
+    const RuleMatchCloseness closeness = missed.front().closeness;
     const bool is_nearer = !nearest || missed.size() < nearest->misses ||
                            (missed.size() == nearest->misses && closeness > nearest->closeness);
     if (!is_nearer) continue;
@@ -170,10 +171,11 @@ std::optional<NotSelectedReason> explain_why_not_scraped(
   if (review.request.object.annotations().contains(kube::scrape_annotation) ||
       std::ranges::any_of(desired_annotations.selecting_rules(), is_about_scraping))
     return std::nullopt;
-  std::vector<ServiceRule> rules = service_rules_including_removed(review.model);
+  std::vector<ServiceRule> rules = list_service_rules_including_disabled(review.model);
   std::erase_if(rules, std::not_fn(sets_scrape_annotation));
-  const auto miss = find_nearest_miss(rules, review);
-  if (!miss || miss->is_off || miss->closeness == Closeness::other_component) return std::nullopt;
+  const auto miss = find_rule_closest_to_matching(rules, review);
+  if (!miss || miss->is_off || miss->closeness == RuleMatchCloseness::other_component)
+    return std::nullopt;
   return NotSelectedReason{"it gets no annotations for Prometheus, because " + miss->sentence};
 }
 
@@ -193,13 +195,14 @@ std::optional<NotSelectedReason> explain_why_no_rule_selects(const Policy& polic
   if (auto opt_out = explain_annotation_opt_out(desired_annotations, request.object);
       opt_out && !is_exempted)
     return NotSelectedReason{*opt_out};
-  const bool belongs_to_tempo = is_recognized(policy, request.object);
+  const bool belongs_to_tempo = is_recognized_as_tempo_object(policy, request.object);
   if (!belongs_to_tempo || is_skipped_by_presets(request.object)) return std::nullopt;
   if (is_exempted) return NotSelectedReason{"the policy exempts this namespace or user"};
   if (auto unscraped = explain_unscraped_port(review, desired_annotations)) return unscraped;
   if (!desired_annotations.selecting_rules().empty())
     return explain_why_not_scraped(desired_annotations, review);
-  const auto miss = find_nearest_miss(service_rules_including_removed(review.model), review);
+  const auto miss =
+      find_rule_closest_to_matching(list_service_rules_including_disabled(review.model), review);
   return miss ? std::optional(NotSelectedReason{miss->sentence}) : std::nullopt;
 }
 

@@ -45,8 +45,8 @@ Finding as_error(Finding finding) {
 // a client that sends untyped JSON can cause this.
 void report_malformed_metadata(const Review& review, const ServiceRule& rule, std::string message,
                                Decision& decision) {
-  Finding finding = annotation_finding(rule, code::service_malformed_metadata, /*key=*/{},
-                                       std::move(message), "nothing was changed");
+  Finding finding = make_annotation_finding(rule, code::service_malformed_metadata, /*key=*/{},
+                                            std::move(message), "nothing was changed");
   finding.what.path = "metadata";
   review.collector().add(std::move(finding), decision);
 }
@@ -80,14 +80,15 @@ bool scrapes_memberlist(std::string_view scrape, std::string_view port,
 
 // Reports the findings about one creation or update of a Service, taking the planned patch into
 // account. The constructor's arguments must outlive the object.
-class ServiceJudge {
+class ServiceAnnotationChecker {
  public:
-  ServiceJudge(ServiceWrite& write, const AnnotationPlan& plan, Decision& decision)
+  ServiceAnnotationChecker(ServiceWrite& write, const AnnotationPlan& plan, Decision& decision)
       : write_(write),
         plan_(plan),
         decision_(decision),
         lint_problems_(lint_annotations(
-            write.service(), write.is_only_inspected() ? write.service() : write.stored())) {}
+            write.service(),
+            write.is_read_only_check_of_existing_service() ? write.service() : write.stored())) {}
 
   void judge() {
     // A wrong or missing annotation gets a warning by default. Two options make a rule stricter:
@@ -96,24 +97,26 @@ class ServiceJudge {
     for (const DesiredAnnotation& desired : write_.desired_annotations().effective())
       if (desired.is_exact) refuse_newly_wrong_value(desired);
     for (const DesiredAnnotation& desired : write_.desired_annotations().mandatory())
-      check_presence(desired);
+      check_mandatory_annotation_is_present(desired);
     // A deviation is an annotation that will still differ from its desired value after the patch.
-    for (const Deviation& deviation : plan_.deviations())
-      if (gets_default_warning(deviation.desired)) report_deviation(deviation);
-    if (const auto& overflow = plan_.overflow()) report_too_large(*overflow);
+    for (const AnnotationDeviation& deviation : plan_.deviations())
+      if (needs_generic_annotation_warning(deviation.desired))
+        report_value_differing_from_rule(deviation);
+    if (const auto& overflow = plan_.overflow()) report_annotations_too_large(*overflow);
     check_memberlist_scraping();
     report_lint_problems();
     // An addition is a value that the patch writes, or would write if its rule were enforced.
-    for (const Addition& addition : plan_.additions())
-      if (gets_default_warning(addition.desired)) report_if_unapplied(addition);
+    for (const AnnotationAddition& addition : plan_.additions())
+      if (needs_generic_annotation_warning(addition.desired))
+        report_if_annotation_not_patched(addition);
   }
 
  private:
-  void skip_default_warning(const DesiredAnnotation& desired) {
+  void suppress_generic_annotation_warning(const DesiredAnnotation& desired) {
     without_default_warning_.push_back(desired.annotation);
   }
 
-  [[nodiscard]] bool gets_default_warning(const DesiredAnnotation& desired) const {
+  [[nodiscard]] bool needs_generic_annotation_warning(const DesiredAnnotation& desired) const {
     return std::ranges::count(without_default_warning_, desired.annotation) == 0;
   }
 
@@ -123,7 +126,7 @@ class ServiceJudge {
 
   // Returns the flag for a problem that the stored Service already had. A finding with this flag
   // only warns, even if the policy has raised its severity, so that the Service stays writable.
-  static EvidenceSet preexisting_evidence_if(bool is_old) {
+  static EvidenceSet flag_as_preexisting_if(bool is_old) {
     return evidence_if(is_old, Evidence::old_annotation);
   }
 
@@ -134,82 +137,87 @@ class ServiceJudge {
 
   // Reports a wrong or missing annotation, flagged as pre-existing if the stored Service had the
   // same problem. `value` is the wrong value, or nullopt if the annotation is missing.
-  void report_unmet_annotation(Finding finding, const DesiredAnnotation& desired,
-                               std::optional<std::string_view> value) {
-    const bool is_old =
-        value ? write_.was_already_different(desired, *value) : write_.was_already_missing(desired);
-    add_finding(std::move(finding), preexisting_evidence_if(is_old));
+  void report_wrong_or_missing_annotation(Finding finding, const DesiredAnnotation& desired,
+                                          std::optional<std::string_view> value) {
+    const bool is_old = value ? write_.had_same_wrong_value_before_update(desired, *value)
+                              : write_.was_missing_before_update(desired);
+    add_finding(std::move(finding), flag_as_preexisting_if(is_old));
   }
 
   // Returns the annotation's value, assuming that the planned patch is applied. In the validating
   // phase, an enforced rule's patch has already run, so the Service's actual value is returned.
-  [[nodiscard]] std::optional<std::string_view> final_value(
+  [[nodiscard]] std::optional<std::string_view> annotation_value_after_planned_patch(
       const DesiredAnnotation& desired) const {
-    const Addition* addition = plan_.find_addition(desired);
+    const AnnotationAddition* addition = plan_.find_addition(desired);
     if (addition != nullptr && !(is_validating() && desired.is_enforced())) return addition->value;
     return write_.service().annotations().find(desired.annotation->key);
   }
 
   // Reports an error if the Service's value differs from the value of a rule with `exact`. If the
-  // stored Service already had that wrong value, report_deviation() only warns about it instead.
+  // stored Service already had that wrong value, report_value_differing_from_rule() only warns
+  // about it instead.
   void refuse_newly_wrong_value(const DesiredAnnotation& desired) {
-    const auto value = final_value(desired);
+    const auto value = annotation_value_after_planned_patch(desired);
     const auto desired_value = write_.desired_annotations().value_of(desired);
-    if (!value || desired_value == *value || write_.was_already_different(desired, *value)) return;
-    add_finding(as_error(refused_value_finding(
+    if (!value || desired_value == *value ||
+        write_.had_same_wrong_value_before_update(desired, *value))
+      return;
+    add_finding(as_error(make_refused_value_finding(
         write_, {.desired = desired, .value = value, .desired_value = desired_value})));
-    skip_default_warning(desired);
+    suppress_generic_annotation_warning(desired);
   }
 
   // Returns whether any rule plans to add this annotation's key. If `desired` is enforced, only
   // enforced rules count, because the patches of rules in `warn` or `audit` are never sent.
-  [[nodiscard]] bool is_key_planned(const DesiredAnnotation& desired) const {
-    return std::ranges::any_of(plan_.additions(), [&](const Addition& addition) {
+  [[nodiscard]] bool will_any_rule_add_annotation(const DesiredAnnotation& desired) const {
+    return std::ranges::any_of(plan_.additions(), [&](const AnnotationAddition& addition) {
       if (desired.is_enforced() && !addition.desired.is_enforced()) return false;
       return addition.desired.annotation->key == desired.annotation->key;
     });
   }
 
   // Checks that the Service has a mandatory annotation.
-  void check_presence(const DesiredAnnotation& desired) {
+  void check_mandatory_annotation_is_present(const DesiredAnnotation& desired) {
     const bool is_newly_missing =
         !write_.service().annotations().contains(desired.annotation->key) &&
-        !write_.was_already_missing(desired);
+        !write_.was_missing_before_update(desired);
     if (!is_newly_missing) return;
-    if (!is_key_planned(desired)) return report_unaddable_key(desired);
+    if (!will_any_rule_add_annotation(desired))
+      return report_annotation_webhook_cannot_add(desired);
     // By the validating phase, the patch should have added the planned key.
-    if (is_validating() && desired.rule->required) refuse_unpatched_key(desired);
+    if (is_validating() && desired.rule->required)
+      refuse_required_annotation_not_patched_in(desired);
   }
 
-  void report_unaddable_key(const DesiredAnnotation& desired) {
+  void report_annotation_webhook_cannot_add(const DesiredAnnotation& desired) {
     // This finding replaces the usual warning that the rule's template cannot be filled in.
-    skip_default_warning(desired);
+    suppress_generic_annotation_warning(desired);
     // Another mutating webhook may still add the key, so the finding waits for validation.
     if (!is_validating()) return;
-    Finding finding = unaddable_annotation_finding(write_, desired);
+    Finding finding = make_cannot_add_annotation_finding(write_, desired);
     add_finding(desired.rule->required ? as_error(std::move(finding)) : std::move(finding));
   }
 
-  void refuse_unpatched_key(const DesiredAnnotation& desired) {
-    skip_default_warning(desired);
+  void refuse_required_annotation_not_patched_in(const DesiredAnnotation& desired) {
+    suppress_generic_annotation_warning(desired);
     const auto desired_value = write_.desired_annotations().value_of(desired);
     // The planned value may come from another rule, so this rule's own template may have failed.
     if (!desired_value.has_value())
-      return add_finding(as_error(unaddable_annotation_finding(write_, desired)));
-    add_finding(as_error(unapplied_addition_finding(
+      return add_finding(as_error(make_cannot_add_annotation_finding(write_, desired)));
+    add_finding(as_error(make_unpatched_annotation_finding(
         write_, {.desired = desired, .value = *desired_value}, code::service_missing_annotation)));
   }
 
   // Returns whether a user has corrected the webhook's wrong guess for prometheus.io/port. A
   // Service with `port: 3100` and `targetPort: http-metrics` does not show its pods' port number.
   // The rule then guesses 3100, but the pods of recent Tempo charts listen on 3200.
-  [[nodiscard]] bool corrects_guessed_port(const Deviation& deviation) {
+  [[nodiscard]] bool is_user_correction_of_guessed_port(const AnnotationDeviation& deviation) {
     const bool has_3200_for_3100 = deviation.desired.annotation->key == scraped_port_key &&
                                    deviation.desired_value == "3100" && deviation.value == "3200";
     if (!has_3200_for_3100) return false;
     const bool is_from_earlier_patch =
         write_.author_of(scraped_port_key) == kube::Author::webhook ||
-        write_.matches_stored_template_value(deviation.desired, "3200");
+        write_.is_template_result_for_stored_service(deviation.desired, "3200");
     if (is_from_earlier_patch) return false;
     return std::ranges::any_of(write_.desired_annotations().ports(),
                                [](const kube::ServicePort& port) {
@@ -218,67 +226,70 @@ class ServiceJudge {
   }
 
   // Returns whether to warn of a value that differs from the rule's.
-  [[nodiscard]] bool should_warn_of_deviation(const Deviation& deviation) {
+  [[nodiscard]] bool should_warn_of_different_value(const AnnotationDeviation& deviation) {
     // A rule with `operations: [CREATE]` neither adds nor warns in an update. An existing load
     // balancer still gets the warning, because the user has to change its value manually.
-    if (!deviation.desired.may_add && !write_.is_live_load_balancer()) return false;
+    if (!deviation.desired.may_add && !write_.is_existing_load_balancer()) return false;
     const std::string& key = deviation.desired.annotation->key;
     // report_lint_problems() reports a malformed value, so a second warning is not needed.
     const bool is_unreadable =
         std::ranges::any_of(lint_problems_, [&](const AnnotationFault& problem) {
           return problem.key == key && problem.info == &code::annotation_bad_value;
         });
-    return !is_unreadable && !corrects_guessed_port(deviation);
+    return !is_unreadable && !is_user_correction_of_guessed_port(deviation);
   }
 
   // Warns that an annotation will still differ from the rule's value after the patch. One cause is
   // that the rule's template cannot be filled in, for example because the Service lacks a label.
-  void report_deviation(const Deviation& deviation) {
+  void report_value_differing_from_rule(const AnnotationDeviation& deviation) {
     const DesiredAnnotation& desired = deviation.desired;
     const std::optional<std::string_view>& value = deviation.value;
     if (!value) {
       // The annotation is absent because its template has failed. That matters only if the rule may
       // add annotations in this operation.
       if (desired.may_add)
-        report_unmet_annotation(unresolved_template_finding(write_, deviation), desired, value);
+        report_wrong_or_missing_annotation(make_unresolved_template_finding(write_, deviation),
+                                           desired, value);
       return;
     }
     // For a rule with `exact`, this wrong value was already in the stored Service. The write is not
     // refused, but always gets a warning.
     if (desired.is_exact)
-      return report_unmet_annotation(different_value_finding(write_, deviation), desired, value);
+      return report_wrong_or_missing_annotation(make_different_value_finding(write_, deviation),
+                                                desired, value);
     if (deviation.template_failed()) {
       // The template cannot be filled in. Warn only if the webhook wrote the present value and
       // should keep it up to date.
       if (write_.may_replace_after_service_change(desired, *value))
-        add_finding(unresolved_template_finding(write_, deviation));
+        add_finding(make_unresolved_template_finding(write_, deviation));
       return;
     }
-    if (should_warn_of_deviation(deviation))
-      report_unmet_annotation(different_value_finding(write_, deviation), desired, value);
+    if (should_warn_of_different_value(deviation))
+      report_wrong_or_missing_annotation(make_different_value_finding(write_, deviation), desired,
+                                         value);
   }
 
   // Reports the default warning for an addition that is not applied, because its rule only warns or
   // audits, or because the mutating webhook did not run.
-  void report_if_unapplied(const Addition& addition) {
+  void report_if_annotation_not_patched(const AnnotationAddition& addition) {
     // The patch is about to make this addition, so there is nothing to report.
     if (!is_validating() && addition.desired.is_enforced()) return;
     const FindingInfo& info = !is_validating()    ? code::service_would_patch
                               : addition.replaced ? code::service_different_value
                                                   : code::service_missing_annotation;
-    report_unmet_annotation(unapplied_addition_finding(write_, addition, info), addition.desired,
-                            addition.replaced);
+    report_wrong_or_missing_annotation(make_unpatched_annotation_finding(write_, addition, info),
+                                       addition.desired, addition.replaced);
   }
 
-  void report_too_large(const Overflow& overflow) {
+  void report_annotations_too_large(const AnnotationSizeOverflow& overflow) {
     const bool is_no_larger =
         write_.service().annotations().total_bytes() <= write_.stored().annotations().total_bytes();
     add_finding(
-        annotation_finding(*overflow.rule, code::service_annotations_too_large, /*key=*/{},
-                           "the annotations would take " + std::to_string(overflow.bytes) +
-                               " bytes; Kubernetes allows 262144",
-                           "nothing was added"),
-        preexisting_evidence_if(is_no_larger && write_.was_already_selected_by(*overflow.rule)));
+        make_annotation_finding(*overflow.rule, code::service_annotations_too_large, /*key=*/{},
+                                "the annotations would take " + std::to_string(overflow.bytes) +
+                                    " bytes; Kubernetes allows 262144",
+                                "nothing was added"),
+        flag_as_preexisting_if(is_no_larger && write_.was_already_selected_by(*overflow.rule)));
   }
 
   // Every finding must be attributed to a rule. Returns the rule that sets the key, or else the
@@ -320,9 +331,9 @@ class ServiceJudge {
                           write_.was_already_selected_by(rule) &&
                           stored.annotations().find(problem.key) ==
                               write_.service().annotations().find(problem.key);
-      add_finding(annotation_finding(rule, *problem.info, problem.key, std::move(problem.message),
-                                     std::move(problem.hint)),
-                  preexisting_evidence_if(is_old));
+      add_finding(make_annotation_finding(rule, *problem.info, problem.key,
+                                          std::move(problem.message), std::move(problem.hint)),
+                  flag_as_preexisting_if(is_old));
     }
   }
 
@@ -339,13 +350,13 @@ class ServiceJudge {
                         scrapes_memberlist(stored(kube::scrape_annotation),
                                            stored(scraped_port_key), write_.stored());
     add_finding(
-        annotation_finding(
+        make_annotation_finding(
             rule, code::service_scrapes_memberlist,
             port.empty() ? kube::scrape_annotation : scraped_port_key,
             "port 7946 speaks memberlist, not HTTP: each scrape logs an error in Tempo and the "
             "target is down",
             "set prometheus.io/scrape: \"false\"; the pods serve their metrics on the HTTP port"),
-        preexisting_evidence_if(is_old));
+        flag_as_preexisting_if(is_old));
   }
 
   ServiceWrite& write_;
@@ -374,7 +385,7 @@ void judge_service(const Review& review, Decision& decision) {
     return report_malformed_metadata(review, *rules.front(),
                                      "metadata.annotations is not a map of strings", decision);
   AnnotationPlan plan(write);
-  ServiceJudge(write, plan, decision).judge();
+  ServiceAnnotationChecker(write, plan, decision).judge();
   if (review.phase == kube::Phase::mutate) std::move(plan).move_patches_into(decision);
 }
 

@@ -24,8 +24,8 @@ namespace tempo_admission::policy {
 namespace {
 
 // Returns whether some webhook has added the annotation, and no rule sets that key any more.
-bool is_webhook_leftover(const kube::Object& service, std::string_view key,
-                         const DesiredAnnotations& desired_annotations) {
+bool is_obsolete_webhook_annotation(const kube::Object& service, std::string_view key,
+                                    const DesiredAnnotations& desired_annotations) {
   return !desired_annotations.contains_key(key) &&
          author_of_annotation(service, key) == kube::Author::webhook;
 }
@@ -33,11 +33,12 @@ bool is_webhook_leftover(const kube::Object& service, std::string_view key,
 // Returns whether to report prometheus.io/ annotations that a webhook added and no rule sets any
 // more. They are reported if they still cause scrapes, or if the user has turned every rule off in
 // order to clean up.
-bool should_report_prometheus_leftovers(const Policy& policy, const kube::Object& service,
-                                        const DesiredAnnotations& desired_annotations) {
+bool should_report_obsolete_prometheus_annotations(const Policy& policy,
+                                                   const kube::Object& service,
+                                                   const DesiredAnnotations& desired_annotations) {
   const bool is_still_scraped =
       service.annotations().find(kube::scrape_annotation) == "true" &&
-      is_webhook_leftover(service, kube::scrape_annotation, desired_annotations);
+      is_obsolete_webhook_annotation(service, kube::scrape_annotation, desired_annotations);
   const bool is_every_rule_off = std::ranges::all_of(
       policy.model().services, [](const ServiceRule& rule) { return rule.mode == Mode::off; });
   return is_still_scraped || is_every_rule_off;
@@ -46,7 +47,7 @@ bool should_report_prometheus_leftovers(const Policy& policy, const kube::Object
 }  // namespace
 
 // Returns whether the object is recognized as a part of Tempo, usually by its name label.
-bool is_recognized(const Policy& policy, const kube::Object& object) {
+bool is_recognized_as_tempo_object(const Policy& policy, const kube::Object& object) {
   if (object.labels().find("app.kubernetes.io/name") == "tempo") return true;
   // A rule's selector may accept further names for Tempo, as in `name in (tempo, my-traces)`.
   return std::ranges::any_of(policy.model().services, [&](const ServiceRule& rule) {
@@ -65,7 +66,8 @@ bool is_annotation_recorded(std::string_view record, std::string_view key, std::
   return !AddedAnnotations(record).rule_of(key, value).empty();
 }
 
-std::vector<std::string> leftover_annotations(const Policy& policy, const Question& question) {
+std::vector<std::string> find_obsolete_webhook_annotations(const Policy& policy,
+                                                           const Question& question) {
   const kube::Object& service = question.request.object;
   std::vector<std::string> keys;
   if (is_exempt(policy.model().exempt, question.request)) return keys;
@@ -73,22 +75,22 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
   const Review review{question, policy.model()};
   const DesiredAnnotations desired_annotations(review, service);
   const bool reports_prometheus_keys =
-      should_report_prometheus_leftovers(policy, service, desired_annotations);
+      should_report_obsolete_prometheus_annotations(policy, service, desired_annotations);
   // The built-in rules add prometheus.io/ keys without listing them in tempo-admission.io/added.
   const auto is_from_built_in_rule = [&](std::string_view key) {
-    return key.starts_with("prometheus.io/") && is_recognized(policy, service);
+    return key.starts_with("prometheus.io/") && is_recognized_as_tempo_object(policy, service);
   };
   for (const auto& [key, value] : service.annotations().entries()) {
     const bool is_in_record = !record.rule_of(key, value.string_or_empty()).empty();
     const bool is_candidate =
         is_in_record || (reports_prometheus_keys && is_from_built_in_rule(key));
-    if (is_candidate && is_webhook_leftover(service, key, desired_annotations))
+    if (is_candidate && is_obsolete_webhook_annotation(service, key, desired_annotations))
       keys.emplace_back(key);
   }
   return keys;
 }
 
-std::vector<std::string> list_exact_value_files(const Policy& policy) {
+std::vector<std::string> list_required_annotation_value_files(const Policy& policy) {
   std::vector<std::string> files;
   for (const ServiceRule& rule : policy.model().services)
     for (const AnnotationRule& annotation : rule.annotations) {

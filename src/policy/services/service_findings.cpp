@@ -37,10 +37,10 @@ std::string format_redacted_value(const DesiredAnnotation& desired, std::string_
   return in_quotes(redacted_value(desired, value), '"');
 }
 
-Finding desired_annotation_finding(const DesiredAnnotation& desired, const FindingInfo& info,
-                                   std::string message, std::string hint = {}) {
-  return annotation_finding(*desired.rule, info, desired.annotation->key, std::move(message),
-                            std::move(hint));
+Finding make_desired_annotation_finding(const DesiredAnnotation& desired, const FindingInfo& info,
+                                        std::string message, std::string hint = {}) {
+  return make_annotation_finding(*desired.rule, info, desired.annotation->key, std::move(message),
+                                 std::move(hint));
 }
 
 Finding with_rule_reason(Finding finding, const DesiredAnnotation& desired) {
@@ -53,7 +53,7 @@ bool has_value_from_file(const DesiredAnnotation& desired) {
   return std::holds_alternative<InjectedValue>(desired.annotation->value);
 }
 
-bool is_added_in_updates(const DesiredAnnotation& desired) {
+bool webhook_adds_annotation_on_update(const DesiredAnnotation& desired) {
   return desired.is_enforced() && covers(desired.rule->filter, kube::Operation::update);
 }
 
@@ -65,7 +65,7 @@ ShellCommand annotation_repair_command(const ServiceWrite& write, const DesiredA
   const std::string& key = desired.annotation->key;
   const ShellCommand annotate = write.review().terms.kubectl.with(
       {"annotate", "service", request.name, "-n", request.namespace_name});
-  if (is_added_in_updates(desired)) return annotate.with({key + '-'});
+  if (webhook_adds_annotation_on_update(desired)) return annotate.with({key + '-'});
   return annotate.with({"--overwrite", key + '=' + desired_value});
 }
 
@@ -74,11 +74,11 @@ Finding with_repair_hint(Finding finding, const ServiceWrite& write,
                          const DesiredAnnotation& desired, const std::string& desired_value) {
   std::string& hint = finding.what.hint;
   // A cloud provider may replace or expose an existing load balancer whose annotations change.
-  if (write.is_live_load_balancer()) {
+  if (write.is_existing_load_balancer()) {
     hint = "the webhook changes no value of a live load balancer; write it in the Service";
     return finding;
   }
-  const bool webhook_adds_value = is_added_in_updates(desired);
+  const bool webhook_adds_value = webhook_adds_annotation_on_update(desired);
   const bool command_would_show_secret = !webhook_adds_value && has_value_from_file(desired);
   const bool has_name = !write.review().request.name.empty();
   if (!has_name || command_would_show_secret) {
@@ -101,7 +101,8 @@ Finding with_repair_hint(Finding finding, const ServiceWrite& write,
 
 // Returns advice for a write that was refused because a rule with `exact` allows only its own
 // value.
-std::string hint_for_exact_value(ServiceWrite& write, const Deviation& deviation) {
+std::string hint_for_refused_annotation_value(ServiceWrite& write,
+                                              const AnnotationDeviation& deviation) {
   const DesiredAnnotation& desired = deviation.desired;
   if (deviation.template_failed()) {
     // Removing the annotation helps only if no rule requires its key.
@@ -120,7 +121,8 @@ std::string hint_for_exact_value(ServiceWrite& write, const Deviation& deviation
 }
 
 // Returns the finding that the Service's value is not the rule's.
-Finding deviation_finding(const ServiceWrite& write, const Deviation& deviation) {
+Finding make_value_differs_from_rule_finding(const ServiceWrite& write,
+                                             const AnnotationDeviation& deviation) {
   const DesiredAnnotation& desired = deviation.desired;
   const std::string complaint =
       deviation.template_failed()
@@ -128,15 +130,15 @@ Finding deviation_finding(const ServiceWrite& write, const Deviation& deviation)
           : " is not " + format_redacted_value(desired, *deviation.desired_value) +
                 ", the value of the rule";
   return with_rule_reason(
-      desired_annotation_finding(desired, code::service_different_value,
-                                 format_message_prefix(write, desired) + complaint),
+      make_desired_annotation_finding(desired, code::service_different_value,
+                                      format_message_prefix(write, desired) + complaint),
       desired);
 }
 
 }  // namespace
 
-Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info, std::string_view key,
-                           std::string message, std::string hint) {
+Finding make_annotation_finding(const ServiceRule& rule, const FindingInfo& info,
+                                std::string_view key, std::string message, std::string hint) {
   std::string path = "metadata.annotations";
   if (!key.empty()) path.append("[").append(key).append("]");
   return {
@@ -146,8 +148,8 @@ Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info, std
       .what = diagnostic(info, Position(), std::move(message), std::move(hint), std::move(path))};
 }
 
-Finding different_value_finding(ServiceWrite& write, const Deviation& deviation) {
-  Finding finding = deviation_finding(write, deviation);
+Finding make_different_value_finding(ServiceWrite& write, const AnnotationDeviation& deviation) {
+  Finding finding = make_value_differs_from_rule_finding(write, deviation);
   if (deviation.template_failed()) return finding;
   // Drops the rule's `reason`, so that the output can end with the hint's command.
   finding.what.reasons.clear();
@@ -160,22 +162,23 @@ Finding different_value_finding(ServiceWrite& write, const Deviation& deviation)
   return with_repair_hint(std::move(finding), write, deviation.desired, *deviation.desired_value);
 }
 
-Finding refused_value_finding(ServiceWrite& write, const Deviation& deviation) {
-  Finding finding = deviation_finding(write, deviation);
-  finding.what.hint = hint_for_exact_value(write, deviation);
+Finding make_refused_value_finding(ServiceWrite& write, const AnnotationDeviation& deviation) {
+  Finding finding = make_value_differs_from_rule_finding(write, deviation);
+  finding.what.hint = hint_for_refused_annotation_value(write, deviation);
   return finding;
 }
 
 // Returns the finding that a rule's template cannot be filled in. The message says whether the
 // Service keeps its present value, or gets no such annotation.
-Finding unresolved_template_finding(ServiceWrite& write, const Deviation& deviation) {
+Finding make_unresolved_template_finding(ServiceWrite& write,
+                                         const AnnotationDeviation& deviation) {
   const DesiredAnnotation& desired = deviation.desired;
   const std::string& reason = deviation.desired_value.error().message;
   if (deviation.value)
-    return desired_annotation_finding(
+    return make_desired_annotation_finding(
         desired, code::service_unresolved_template,
         format_message_prefix(write, desired) + " may be stale: " + reason, "it was kept");
-  return desired_annotation_finding(
+  return make_desired_annotation_finding(
       desired, code::service_unresolved_template,
       "annotation " + desired.annotation->key + " cannot be added: " + reason,
       desired.annotation->key == scraped_port_key
@@ -186,8 +189,8 @@ Finding unresolved_template_finding(ServiceWrite& write, const Deviation& deviat
 
 // The mutating and the validating webhook use the same message, so that the API server, which drops
 // duplicate warnings, shows it once.
-Finding unapplied_addition_finding(ServiceWrite& write, const Addition& addition,
-                                   const FindingInfo& info) {
+Finding make_unpatched_annotation_finding(ServiceWrite& write, const AnnotationAddition& addition,
+                                          const FindingInfo& info) {
   const DesiredAnnotation& desired = addition.desired;
   const std::string& key = desired.annotation->key;
   const std::string quoted_value = format_redacted_value(desired, addition.value);
@@ -195,13 +198,14 @@ Finding unapplied_addition_finding(ServiceWrite& write, const Addition& addition
   if (addition.replaced) {
     const char* complaint =
         desired.is_enforced() ? " is stale and must be " : " is stale and would become ";
-    Finding finding = desired_annotation_finding(
+    Finding finding = make_desired_annotation_finding(
         desired, info, format_message_prefix(write, desired) + complaint + quoted_value);
     finding.evidence = evidence;
     // The webhook replaces the stale value in the next update only if the rule applies to UPDATE.
     if (covers(desired.rule->filter, kube::Operation::update))
       finding.update = key + "=" + redacted_value(desired, addition.value);
-    if (!write.is_only_inspected() || !is_added_in_updates(desired))
+    if (!write.is_read_only_check_of_existing_service() ||
+        !webhook_adds_annotation_on_update(desired))
       return with_repair_hint(std::move(finding), write, desired, addition.value);
     finding.what.hint = "scan --annotate updates it";
     finding.step = Step{.start = 0, .needs_webhook = true};
@@ -209,7 +213,7 @@ Finding unapplied_addition_finding(ServiceWrite& write, const Addition& addition
   }
   const char* complaint = desired.is_enforced() ? " is missing" : " is missing and would be added";
   Finding finding =
-      with_rule_reason(desired_annotation_finding(
+      with_rule_reason(make_desired_annotation_finding(
                            desired, info, "annotation " + key + ": " + quoted_value + complaint),
                        desired);
   finding.evidence = evidence;
@@ -217,7 +221,7 @@ Finding unapplied_addition_finding(ServiceWrite& write, const Addition& addition
   return finding;
 }
 
-Finding unaddable_annotation_finding(ServiceWrite& write, const DesiredAnnotation& desired) {
+Finding make_cannot_add_annotation_finding(ServiceWrite& write, const DesiredAnnotation& desired) {
   const auto desired_value = write.desired_annotations().value_of(desired);
   const std::string complaint =
       desired_value.has_value()
@@ -225,8 +229,8 @@ Finding unaddable_annotation_finding(ServiceWrite& write, const DesiredAnnotatio
                 format_redacted_value(desired, *desired_value)
           : " is missing and cannot be added: " + desired_value.error().message;
   return with_rule_reason(
-      desired_annotation_finding(desired, code::service_missing_annotation,
-                                 format_message_prefix(write, desired) + complaint),
+      make_desired_annotation_finding(desired, code::service_missing_annotation,
+                                      format_message_prefix(write, desired) + complaint),
       desired);
 }
 

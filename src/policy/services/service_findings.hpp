@@ -20,29 +20,33 @@ namespace tempo_admission::policy {
 
 // Returns a finding about one annotation, or about all annotations if the key is empty. `info` is
 // the kind of finding, with its code and its default severity.
-[[nodiscard]] Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info,
-                                         std::string_view key, std::string message,
-                                         std::string hint);
+[[nodiscard]] Finding make_annotation_finding(const ServiceRule& rule, const FindingInfo& info,
+                                              std::string_view key, std::string message,
+                                              std::string hint);
 
 // Returns the finding that the Service's value differs from the rule's, for a write that is
 // allowed. The hint says how to repair the value later.
-[[nodiscard]] Finding different_value_finding(ServiceWrite& write, const Deviation& deviation);
+[[nodiscard]] Finding make_different_value_finding(ServiceWrite& write,
+                                                   const AnnotationDeviation& deviation);
 
 // Returns the finding that the Service's value differs from the rule's, for a write that is
 // refused. The hint says what to change so that the write is accepted.
-[[nodiscard]] Finding refused_value_finding(ServiceWrite& write, const Deviation& deviation);
+[[nodiscard]] Finding make_refused_value_finding(ServiceWrite& write,
+                                                 const AnnotationDeviation& deviation);
 
 // Returns the finding that the template of a value cannot be filled in.
-[[nodiscard]] Finding unresolved_template_finding(ServiceWrite& write, const Deviation& deviation);
+[[nodiscard]] Finding make_unresolved_template_finding(ServiceWrite& write,
+                                                       const AnnotationDeviation& deviation);
 
 // Returns the finding that a planned addition was not made, because the rule only warns or audits,
 // or because the mutating webhook did not run. `info` gives the code of the finding.
-[[nodiscard]] Finding unapplied_addition_finding(ServiceWrite& write, const Addition& addition,
-                                                 const FindingInfo& info);
+[[nodiscard]] Finding make_unpatched_annotation_finding(ServiceWrite& write,
+                                                        const AnnotationAddition& addition,
+                                                        const FindingInfo& info);
 
 // Returns the finding that a mandatory annotation is missing, and that the webhook cannot add it in
 // this write.
-[[nodiscard]] Finding unaddable_annotation_finding(ServiceWrite& write,
-                                                   const DesiredAnnotation& desired);
+[[nodiscard]] Finding make_cannot_add_annotation_finding(ServiceWrite& write,
+                                                         const DesiredAnnotation& desired);
 
 }  // namespace tempo_admission::policy

@@ -23,7 +23,7 @@ bool ServiceWrite::is_from_scan() const {
 // Returns whether the Service already exists and is only being inspected, not written. That is the
 // case for `scan`, and for `check` on the output of `kubectl get`, recognized by its
 // resourceVersion.
-bool ServiceWrite::is_only_inspected() const {
+bool ServiceWrite::is_read_only_check_of_existing_service() const {
   if (is_from_scan()) return true;
   const bool is_from_api_server = review_.has_writer();
   return !is_from_api_server && !is_update() && service().metadata()["resourceVersion"].string();
@@ -31,9 +31,9 @@ bool ServiceWrite::is_only_inspected() const {
 
 // Returns whether the Service already has a load balancer. Callers avoid changing its annotations,
 // because the cloud provider may then replace or expose the load balancer.
-bool ServiceWrite::is_live_load_balancer() const {
+bool ServiceWrite::is_existing_load_balancer() const {
   return is_load_balancer(service()) &&
-         (is_only_inspected() || !becomes_load_balancer(review_.request));
+         (is_read_only_check_of_existing_service() || !becomes_load_balancer(review_.request));
 }
 
 // Returns the parsed annotation tempo-admission.io/added, in which the webhook lists its own
@@ -59,8 +59,8 @@ DesiredAnnotations& ServiceWrite::stored_desired_annotations() {
 
 // Returns whether `value` is in the stored Service, and is also what a rule's template, such as {{
 // port "http-metrics" }}, yields for that Service.
-bool ServiceWrite::matches_stored_template_value(const DesiredAnnotation& desired,
-                                                 std::string_view value) {
+bool ServiceWrite::is_template_result_for_stored_service(const DesiredAnnotation& desired,
+                                                         std::string_view value) {
   const auto& key = desired.annotation->key;
   if (!desired.depends_on_service() || stored().annotations().find(key) != value) return false;
   return std::ranges::any_of(
@@ -80,23 +80,23 @@ bool ServiceWrite::policy_has_rule(std::string_view name) const {
 }
 
 bool ServiceWrite::would_change_load_balancer(const DesiredAnnotation& desired) {
-  return is_live_load_balancer() &&
+  return is_existing_load_balancer() &&
          desired_annotations_.value_of(desired) !=
              stored().annotations().find(desired.annotation->key).value_or("");
 }
 
 // Returns whether tempo-admission.io/added (the record) may be taken as proof that the webhook
 // wrote the value.
-bool ServiceWrite::may_trust_record(const DesiredAnnotation& desired) const {
+bool ServiceWrite::may_trust_tracking_annotation(const DesiredAnnotation& desired) const {
   // Anyone can forge tempo-admission.io/added, so it must not get a wrong value past validation.
   if (review_.phase == kube::Phase::validate && desired.is_enforced()) return false;
-  if (!is_only_inspected()) return true;
+  if (!is_read_only_check_of_existing_service()) return true;
   // `scan` reports a stale value as it is now, not as it would be after a restore.
   if (is_from_scan()) return false;
   // The command `check` previews the next update's patch. Its input from `kubectl get` usually
   // lacks managedFields, so tempo-admission.io/added must show who wrote the value.
   const bool next_update_may_patch =
-      !is_live_load_balancer() && covers(desired.rule->filter, kube::Operation::update);
+      !is_existing_load_balancer() && covers(desired.rule->filter, kube::Operation::update);
   return next_update_may_patch && author_of(desired.annotation->key) != kube::Author::client;
 }
 
@@ -108,7 +108,7 @@ bool ServiceWrite::may_replace_after_service_change(const DesiredAnnotation& des
                                                     std::string_view present) {
   // For example, a rule with `operations: [CREATE]` must not add a new value in an update.
   if (!desired.may_add) return false;
-  return matches_stored_template_value(desired, present) &&
+  return is_template_result_for_stored_service(desired, present) &&
          author_of(desired.annotation->key) == kube::Author::webhook;
 }
 
@@ -116,10 +116,12 @@ bool ServiceWrite::may_replace_after_service_change(const DesiredAnnotation& des
 bool ServiceWrite::may_replace_after_rule_change(const DesiredAnnotation& desired,
                                                  std::string_view present) const {
   const auto& key = desired.annotation->key;
-  if (!desired.may_add || is_live_load_balancer()) return false;
+  if (!desired.may_add || is_existing_load_balancer()) return false;
   if (author_of(key) != kube::Author::webhook) return false;
   // Only an update can give an existing Service the new value.
-  if (is_only_inspected() && !covers(desired.rule->filter, kube::Operation::update)) return false;
+  if (is_read_only_check_of_existing_service() &&
+      !covers(desired.rule->filter, kube::Operation::update))
+    return false;
   // Some webhook wrote the value. tempo-admission.io/added shows whether it was this webhook.
   const AddedAnnotations added = record();
   if (added.has(key)) {
@@ -128,14 +130,14 @@ bool ServiceWrite::may_replace_after_rule_change(const DesiredAnnotation& desire
     return policy_has_rule(recorded_rule);
   }
   // The fixed values of built-in rules have no entry, and are recognized by the value itself.
-  return is_update() && value_of_built_in_rule(desired) == present;
+  return is_update() && find_built_in_annotation_value(desired) == present;
 }
 
 // Case 3: a restore from a backup brings an old value back. managedFields then list the restoring
 // client as the author, so only tempo-admission.io/added shows that the value is the webhook's.
 bool ServiceWrite::may_replace_after_restore(const DesiredAnnotation& desired,
                                              std::string_view present) {
-  if (!may_trust_record(desired)) return false;
+  if (!may_trust_tracking_annotation(desired)) return false;
   const AddedAnnotations added = record();
   const std::string_view recorded_rule = added.rule_of(desired.annotation->key, present);
   const bool is_value_recorded = !recorded_rule.empty();
@@ -143,7 +145,8 @@ bool ServiceWrite::may_replace_after_restore(const DesiredAnnotation& desired,
   // A rule with `exact` would refuse the restored value. Replacing the value lets the write
   // succeed, so that is done for updates as well as for creations.
   if (desired.is_exact)
-    return !would_change_load_balancer(desired) && !was_already_different(desired, present);
+    return !would_change_load_balancer(desired) &&
+           !had_same_wrong_value_before_update(desired, present);
   // For a rule without `exact`, the value is replaced only if the restore creates the Service.
   return !is_update() && policy_has_rule(recorded_rule);
 }
@@ -160,14 +163,15 @@ bool ServiceWrite::was_already_selected_by(const ServiceRule& rule) {
          std::ranges::count(stored_desired_annotations().selecting_rules(), &rule) > 0;
 }
 
-bool ServiceWrite::was_already_missing(const DesiredAnnotation& desired) {
+bool ServiceWrite::was_missing_before_update(const DesiredAnnotation& desired) {
   return !stored().annotations().contains(desired.annotation->key) &&
          was_already_selected_by(*desired.rule);
 }
 
 // Returns whether the stored Service had this value, and it was wrong then too. An unchanged value
 // can be newly wrong, for example if the write changes the port that the template reads.
-bool ServiceWrite::was_already_different(const DesiredAnnotation& desired, std::string_view value) {
+bool ServiceWrite::had_same_wrong_value_before_update(const DesiredAnnotation& desired,
+                                                      std::string_view value) {
   if (creates_service_or_load_balancer() ||
       stored().annotations().find(desired.annotation->key) != value)
     return false;

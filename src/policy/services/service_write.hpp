@@ -35,10 +35,10 @@ class ServiceWrite {
 
   // Returns whether the Service already exists and is only being inspected, not written. That is
   // the case for the command `scan`, and for the command `check` on the output of `kubectl get`.
-  [[nodiscard]] bool is_only_inspected() const;
+  [[nodiscard]] bool is_read_only_check_of_existing_service() const;
   // Returns whether the Service has a load balancer already. A cloud provider may replace or expose
   // a load balancer whose annotations change.
-  [[nodiscard]] bool is_live_load_balancer() const;
+  [[nodiscard]] bool is_existing_load_balancer() const;
 
   // Returns the parsed annotation tempo-admission.io/added, which lists the webhook's own values.
   [[nodiscard]] AddedAnnotations record() const;
@@ -48,8 +48,8 @@ class ServiceWrite {
   // Returns whether `value` is in the stored Service, and is also what a rule's template yields for
   // that Service. For example, prometheus.io/port is "3200", and the stored port http-metrics is
   // 3200.
-  [[nodiscard]] bool matches_stored_template_value(const DesiredAnnotation& desired,
-                                                   std::string_view value);
+  [[nodiscard]] bool is_template_result_for_stored_service(const DesiredAnnotation& desired,
+                                                           std::string_view value);
 
   // A value that the webhook has added can become outdated in three ways. Each function returns
   // whether the webhook may replace `present`, the Service's value, with the desired value.
@@ -72,10 +72,10 @@ class ServiceWrite {
   // Returns whether the rule selected the stored Service too.
   [[nodiscard]] bool was_already_selected_by(const ServiceRule& rule);
   // Returns whether the annotation's rule selected the stored Service, which lacked the annotation.
-  [[nodiscard]] bool was_already_missing(const DesiredAnnotation& desired);
+  [[nodiscard]] bool was_missing_before_update(const DesiredAnnotation& desired);
   // Returns whether the stored Service already had `value`, and that value was already wrong.
-  [[nodiscard]] bool was_already_different(const DesiredAnnotation& desired,
-                                           std::string_view value);
+  [[nodiscard]] bool had_same_wrong_value_before_update(const DesiredAnnotation& desired,
+                                                        std::string_view value);
 
  private:
   // Returns the desired annotations of the stored Service.
@@ -84,7 +84,7 @@ class ServiceWrite {
   [[nodiscard]] bool is_from_scan() const;
   // Returns whether tempo-admission.io/added may be taken as proof that the webhook wrote the
   // value. Anyone who can write the Service can forge that annotation.
-  [[nodiscard]] bool may_trust_record(const DesiredAnnotation& desired) const;
+  [[nodiscard]] bool may_trust_tracking_annotation(const DesiredAnnotation& desired) const;
   // Returns whether writing the desired value would change an annotation of a live load balancer.
   [[nodiscard]] bool would_change_load_balancer(const DesiredAnnotation& desired);
 

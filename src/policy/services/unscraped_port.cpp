@@ -57,8 +57,8 @@ bool would_scrape_ignoring_ports(const ServiceRule& rule, const Review& review) 
 // Returns the rule that would add Prometheus annotations to this hand-written Service if its port
 // had the right name and it were not headless. Returns null if the policy does not want it scraped.
 // A Service counts as hand-written if the built-in rule http-port-metrics would select it.
-const ServiceRule* rule_for_unscraped_port(const Review& review,
-                                           DesiredAnnotations& desired_annotations) {
+const ServiceRule* find_scrape_rule_meant_for_service(const Review& review,
+                                                      DesiredAnnotations& desired_annotations) {
   if (http_ports_of_tempo.first_in(desired_annotations.ports()) == nullptr ||
       is_one_of(rule_by_port_number, review.model.removed_rules))
     return nullptr;
@@ -80,7 +80,7 @@ std::optional<UnscrapedPort> find_unscraped_port(const Review& review,
   if (desired_annotations.contains_key(kube::scrape_annotation) ||
       request.object.annotations().contains(kube::scrape_annotation))
     return std::nullopt;
-  const ServiceRule* rule = rule_for_unscraped_port(review, desired_annotations);
+  const ServiceRule* rule = find_scrape_rule_meant_for_service(review, desired_annotations);
   if (rule == nullptr) return std::nullopt;
   const std::string port =
       port_number(http_ports_of_tempo, desired_annotations.ports()).value_or("");
@@ -135,11 +135,11 @@ void warn_of_unscraped_port(const Review& review, DesiredAnnotations& desired_an
   if (unscraped->command.size() > max_command_bytes_with_policy_hint)
     unscraped->policy_hint.clear();
   Finding finding =
-      annotation_finding(*unscraped->rule, code::service_not_scraped, kube::scrape_annotation,
-                         "Service " + std::string(request.object.name()) +
-                             " gets no annotations for Prometheus, because " + unscraped->obstacle +
-                             "; " + already_scraped_hint,
-                         "otherwise " + unscraped->policy_hint + "run: " + unscraped->command);
+      make_annotation_finding(*unscraped->rule, code::service_not_scraped, kube::scrape_annotation,
+                              "Service " + std::string(request.object.name()) +
+                                  " gets no annotations for Prometheus, because " +
+                                  unscraped->obstacle + "; " + already_scraped_hint,
+                              "otherwise " + unscraped->policy_hint + "run: " + unscraped->command);
   finding.step = Step();
   finding.evidence.add(Evidence::advice);
   review.collector().add(std::move(finding), decision);

@@ -38,7 +38,7 @@ DesiredAnnotations::DesiredAnnotations(const Review& review, const kube::Object&
     const bool is_mandatory = rule.makes_demands();
     // A rule matters in this request if it may add an annotation, refuse the Service, or put back
     // an annotation that an update drops.
-    const bool has_work = may_add(rule) || is_mandatory || may_put_back(rule);
+    const bool has_work = may_add(rule) || is_mandatory || may_restore_removed_annotation(rule);
     if (!has_work) continue;
     selecting_rules_.push_back(&rule);
     max_annotations += rule.annotations.size() + model.common_annotations.size();
@@ -48,9 +48,9 @@ DesiredAnnotations::DesiredAnnotations(const Review& review, const kube::Object&
   // no other rule overrides them. The policy's `commonAnnotations`, which every rule adds besides
   // its own, come last.
   for (std::size_t index = 0; index < selecting_rules_.size(); ++index)
-    if (selecting_rules_[index]->is_exact) collect_own_annotations(index);
+    if (selecting_rules_[index]->is_exact) collect_annotations_of_rule(index);
   for (std::size_t index = 0; index < selecting_rules_.size(); ++index)
-    if (!selecting_rules_[index]->is_exact) collect_own_annotations(index);
+    if (!selecting_rules_[index]->is_exact) collect_annotations_of_rule(index);
   for (std::size_t index = 0; index < selecting_rules_.size(); ++index)
     collect_common_annotations(index);
 }
@@ -71,7 +71,7 @@ bool DesiredAnnotations::may_add(const ServiceRule& rule) const {
 // Returns whether the stored Service has one of the rule's annotations, which the rule could
 // restore if the update removes it. That works even if may_add() is false. `skipWhenAnnotation`
 // opts a Service out of the rule's own annotations, but not out of `commonAnnotations`.
-bool DesiredAnnotations::may_put_back(const ServiceRule& rule) const {
+bool DesiredAnnotations::may_restore_removed_annotation(const ServiceRule& rule) const {
   const auto is_stored = [&](const AnnotationRule& annotation) {
     return request_.old_object.annotations().contains(annotation.key);
   };
@@ -80,7 +80,7 @@ bool DesiredAnnotations::may_put_back(const ServiceRule& rule) const {
          std::ranges::any_of(review_.model.common_annotations, is_stored);
 }
 
-void DesiredAnnotations::collect_own_annotations(std::size_t rule_index) {
+void DesiredAnnotations::collect_annotations_of_rule(std::size_t rule_index) {
   const ServiceRule* rule = selecting_rules_[rule_index];
   if (has_any(rule->skip_when_annotation, service_.annotations())) return;
   const bool rule_may_add = may_add(*rule);
@@ -91,7 +91,7 @@ void DesiredAnnotations::collect_own_annotations(std::size_t rule_index) {
                                     .rule_index = rule_index,
                                     .is_exact = rule->is_exact,
                                     .may_add = rule_may_add};
-    add_if_key_is_free(desired);
+    add_unless_earlier_rule_sets_key(desired);
     // The key must be present even if another rule decides its value.
     if (is_mandatory) mandatory_.push_back(desired);
   }
@@ -100,14 +100,14 @@ void DesiredAnnotations::collect_own_annotations(std::size_t rule_index) {
 void DesiredAnnotations::collect_common_annotations(std::size_t rule_index) {
   const ServiceRule* rule = selecting_rules_[rule_index];
   for (const auto& annotation : review_.model.common_annotations)
-    add_if_key_is_free({.annotation = &annotation,
-                        .rule = rule,
-                        .rule_index = rule_index,
-                        .is_exact = false,
-                        .may_add = may_add(*rule)});
+    add_unless_earlier_rule_sets_key({.annotation = &annotation,
+                                      .rule = rule,
+                                      .rule_index = rule_index,
+                                      .is_exact = false,
+                                      .may_add = may_add(*rule)});
 }
 
-void DesiredAnnotations::add_if_key_is_free(const DesiredAnnotation& desired) {
+void DesiredAnnotations::add_unless_earlier_rule_sets_key(const DesiredAnnotation& desired) {
   const std::string& key = desired.annotation->key;
   // Skips an annotation that this rule can neither add, enforce with `exact`, nor restore. A later
   // rule may then set the same key.

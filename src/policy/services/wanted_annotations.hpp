@@ -67,11 +67,11 @@ class DesiredAnnotations {
  private:
   [[nodiscard]] bool is_selected_by(const ServiceRule& rule);
   [[nodiscard]] bool may_add(const ServiceRule& rule) const;
-  [[nodiscard]] bool may_put_back(const ServiceRule& rule) const;
+  [[nodiscard]] bool may_restore_removed_annotation(const ServiceRule& rule) const;
   // A rule has its own `annotations`. All rules also share the policy's `commonAnnotations`.
-  void collect_own_annotations(std::size_t rule_index);
+  void collect_annotations_of_rule(std::size_t rule_index);
   void collect_common_annotations(std::size_t rule_index);
-  void add_if_key_is_free(const DesiredAnnotation& desired);
+  void add_unless_earlier_rule_sets_key(const DesiredAnnotation& desired);
 
   const Review& review_;
   const kube::AdmissionRequest& request_;

@@ -42,14 +42,15 @@ bool has_zero_rate_or_burst(const tempo::Tenant& tenant) {
 }
 
 // Returns whether the whole file was read, and Tempo is not known to reject it.
-bool is_wholly_loaded(const tempo::OverridesJudgement& file) {
+bool is_fully_parsed_and_not_rejected(const tempo::OverridesJudgement& file) {
   return file.tempo_accepts != false && file.is_complete;
 }
 
 // Returns whether the stored file shows which tenants had a rate. A file that Tempo rejects, as for
 // a typo, can still show that if its tenants could be parsed.
 bool are_old_rates_known(const tempo::OverridesJudgement& stored) {
-  return is_wholly_loaded(stored) || (stored.is_complete && !stored.tenants.empty());
+  return is_fully_parsed_and_not_rejected(stored) ||
+         (stored.is_complete && !stored.tenants.empty());
 }
 
 }  // namespace
@@ -60,7 +61,7 @@ std::set<const tempo::Tenant*> tenants_that_lose_their_rate(
     const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after) {
   std::set<const tempo::Tenant*> losing_tenants;
   const bool is_same_file = &before == &after;
-  if (is_same_file || !are_old_rates_known(before) || !is_wholly_loaded(after))
+  if (is_same_file || !are_old_rates_known(before) || !is_fully_parsed_and_not_rejected(after))
     return losing_tenants;
   for (const tempo::Tenant& tenant : after.tenants)
     if (omits_rate_or_burst(tenant) && !has_zero_rate_or_burst(tenant))

@@ -30,7 +30,8 @@ using LimitsOnField = std::vector<const Limit*>;
 
 // Returns the field's value if Tempo takes it as a literal number. Returns nullopt if the field is
 // absent, or has a special value, such as a 0 that means "unlimited" or "use the global setting".
-std::optional<long double> amount_at(std::string_view path, const TenantFields& fields) {
+std::optional<long double> literal_amount_of_field(std::string_view path,
+                                                   const TenantFields& fields) {
   const tempo::Field* field = fields.find(path);
   const auto number = field != nullptr ? number_in(field->value) : std::nullopt;
   if (!number) return std::nullopt;
@@ -59,7 +60,8 @@ bool meets_all_limits(const LimitsOnField& limits, long double amount) {
 
 // Returns the min, max or allowed value that is nearest to `amount` and meets all limits. Returns
 // null if there is none.
-const tempo::FieldValue* nearest_within_limits(const LimitsOnField& limits, long double amount) {
+const tempo::FieldValue* nearest_value_within_limits(const LimitsOnField& limits,
+                                                     long double amount) {
   const tempo::FieldValue* nearest = nullptr;
   long double least_distance = 0;
   const auto consider = [&](const tempo::FieldValue& value) {
@@ -148,9 +150,9 @@ std::string hint_for_refused_change(const MaximumChange& max_change,
 
 bool exceeds_percentage(const MaximumChange& max_change, const TenantFields& before,
                         const TenantFields& after) {
-  const auto old_amount = amount_at(max_change.path, before);
+  const auto old_amount = literal_amount_of_field(max_change.path, before);
   if (!old_amount) return false;
-  const auto new_amount = amount_at(max_change.path, after);
+  const auto new_amount = literal_amount_of_field(max_change.path, after);
   // Removing the number is always too large a change, because the next write could bring it back
   // with any value. So is a ${VARIABLE}, which may expand to any number.
   if (!new_amount || has_placeholder_at(max_change.path, after)) return true;
@@ -181,7 +183,8 @@ std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
 
   const tempo::FieldValue& stored = before.find(max_change.path)->value;
   const long double old_amount = number_in(stored).value_or(0);
-  const auto new_amount = is_literal ? amount_at(max_change.path, after) : std::nullopt;
+  const auto new_amount =
+      is_literal ? literal_amount_of_field(max_change.path, after) : std::nullopt;
 
   // Case 2: the value goes from 0 to an amount within the limits.
   if (old_amount == 0 && new_amount && may_raise_from_zero(*new_amount, field_limits))
@@ -190,7 +193,7 @@ std::optional<std::string> step_in_place_of(const MaximumChange& max_change,
   // Case 3: the stored value already breaks a limit, and jumps to the nearest value that meets all
   // limits. The distance does not matter, because a smaller step would still break the limit.
   if (!meets_all_limits(limits, old_amount)) {
-    if (const tempo::FieldValue* nearest = nearest_within_limits(limits, old_amount)) {
+    if (const tempo::FieldValue* nearest = nearest_value_within_limits(limits, old_amount)) {
       if (new_amount == number_in(*nearest)) return std::nullopt;
       return "set it to " + format_for_overrides_file(*nearest) +
              " first, the nearest value within its limits";

@@ -68,8 +68,8 @@ bool grants_no_more_than(const Objects::Token& token, const Objects::Token& othe
 // Returns whether each object is in `other_objects` too, and grants no more than it does there. An
 // active object must be active there as well.
 template <class Object>
-bool each_grants_no_more(const std::map<std::string, Object>& objects,
-                         const std::map<std::string, Object>& other_objects) {
+bool each_object_grants_no_more_access(const std::map<std::string, Object>& objects,
+                                       const std::map<std::string, Object>& other_objects) {
   return std::ranges::all_of(objects, [&](const auto& name_and_object) {
     const auto other = other_objects.find(name_and_object.first);
     return other != other_objects.end() &&
@@ -78,17 +78,18 @@ bool each_grants_no_more(const std::map<std::string, Object>& objects,
   });
 }
 
-bool grants_no_more(const Objects& objects, const Objects& other_objects) {
-  return each_grants_no_more(objects.tenants, other_objects.tenants) &&
-         each_grants_no_more(objects.access_policies, other_objects.access_policies) &&
-         each_grants_no_more(objects.tokens, other_objects.tokens);
+bool declaration_grants_no_more_access(const Objects& objects, const Objects& other_objects) {
+  return each_object_grants_no_more_access(objects.tenants, other_objects.tenants) &&
+         each_object_grants_no_more_access(objects.access_policies,
+                                           other_objects.access_policies) &&
+         each_object_grants_no_more_access(objects.tokens, other_objects.tokens);
 }
 
 // Adds a token to `stored` as active if `updated` newly declares it as inactive, so that the
 // comparison sees access being taken away. Returns whether it added any. This lets a user revoke a
 // token that works although the stored declaration lacks it, as after a `helm upgrade` that failed
 // halfway.
-bool add_undeclared_tokens(const Objects& updated, Objects& stored) {
+bool add_newly_revoked_tokens_as_active(const Objects& updated, Objects& stored) {
   const auto count_before = stored.tokens.size();
   for (const auto& [name, token] : updated.tokens)
     if (!token.is_active && !stored.tokens.contains(name))
@@ -127,9 +128,10 @@ std::optional<Revocation> Revocation::between(const CheckedDeclaration& before,
     return std::nullopt;
   Objects stored = tempo::read_written_objects(before.parts, limits);
   const Objects updated = tempo::read_written_objects(after.parts, limits);
-  const bool declares_new_tokens = add_undeclared_tokens(updated, stored);
+  const bool declares_new_tokens = add_newly_revoked_tokens_as_active(updated, stored);
   if (limits.effort->is_spent()) return std::nullopt;
-  const bool grants_less = grants_no_more(updated, stored) && !grants_no_more(stored, updated);
+  const bool grants_less = declaration_grants_no_more_access(updated, stored) &&
+                           !declaration_grants_no_more_access(stored, updated);
   if (!grants_less) return std::nullopt;
   Revocation revocation(before, after);
   // The comparison above does not restrict the namespace of a newly declared token's Secret.
@@ -155,7 +157,7 @@ Revocation::Revocation(const CheckedDeclaration& before, const CheckedDeclaratio
 // Returns whether findings with this code can count as old, which requires that their number has
 // not grown. A finding about a Secret's namespace also counts as new if the update may have put
 // another Secret there.
-bool Revocation::may_inherit_code(std::string_view finding_code) const {
+bool Revocation::may_findings_with_code_be_preexisting(std::string_view finding_code) const {
   if (may_add_secret_to_namespace_ && finding_code == code::declared_secret_namespace.code)
     return false;
   const auto growth = growth_by_code_.find(finding_code);
@@ -166,7 +168,8 @@ bool Revocation::may_inherit_code(std::string_view finding_code) const {
 // finding does not keep the credential, so this searches the stored declaration for the same line
 // of text.
 bool Revocation::is_credential_already_stored(const Diagnostic& finding) const {
-  if (finding.part >= after_.parts.size() || !may_inherit_code(finding.code)) return false;
+  if (finding.part >= after_.parts.size() || !may_findings_with_code_be_preexisting(finding.code))
+    return false;
   std::string_view rest = after_.parts[finding.part].text;
   std::string_view line;
   for (std::uint32_t number = 0; number < finding.position.line; ++number) line = take_line(rest);
@@ -185,13 +188,13 @@ bool Revocation::inherits(const Diagnostic& finding) const {
   // Normally a stored finding must have the same code and value. The value is ignored in two cases:
   // - Some stored findings are `unlisted`, and have no value to compare.
   // - The finding is about a token, whose expiration a revocation may move to an earlier time.
-  return may_inherit_code(finding.code) &&
+  return may_findings_with_code_be_preexisting(finding.code) &&
          (!before_.judgement.unlisted.empty() || tempo::names_its_token(finding) ||
           stored_findings_.contains({finding.code, finding.offending_value}));
 }
 
 bool Revocation::inherits(const tempo::UnlistedFinding& finding) const {
-  return may_inherit_code(finding.code);
+  return may_findings_with_code_be_preexisting(finding.code);
 }
 
 }  // namespace tempo_admission::policy

@@ -50,7 +50,7 @@ class Revocation {
  private:
   Revocation(const CheckedDeclaration& before, const CheckedDeclaration& after);
   // Returns false if the update may have added a finding with this code.
-  [[nodiscard]] bool may_inherit_code(std::string_view finding_code) const;
+  [[nodiscard]] bool may_findings_with_code_be_preexisting(std::string_view finding_code) const;
   // Takes a finding about a credential in clear text, and returns whether the stored declaration
   // has the same credential.
   [[nodiscard]] bool is_credential_already_stored(const Diagnostic& finding) const;

@@ -125,7 +125,7 @@ bool is_allowed_fields_limit(const Limit& limit) {
 
 // Returns a name such as "ingestion.rate_limit_bytes above 50MB, for shop". `refusal` describes one
 // constraint of the limit, and `refusal.what` is the refused value, such as "above 50MB".
-std::string name_of_demand(const Limit& limit, const Refusal& refusal) {
+std::string describe_limit_constraint(const Limit& limit, const Refusal& refusal) {
   if (is_allowed_fields_limit(limit)) return "allowedFields";
   return limit.path + ' ' + refusal.what + describe_scope_and_expiry(limit) +
          (limit.namespaces.empty() ? "" : ", in " + first_few(limit.namespaces, max_listed_names));
@@ -135,7 +135,8 @@ std::string name_of_demand(const Limit& limit, const Refusal& refusal) {
 // constraint reports, and `written_at` is the limit's position in the policy file. Several items of
 // `limits` can match: if the field's path differs between versions of Tempo, the limit is copied
 // for each path.
-void remove_demand(std::string_view finding_code, Position written_at, std::vector<Limit>& limits) {
+void remove_constraint_from_limit(std::string_view finding_code, Position written_at,
+                                  std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
     if (limit.written_at != written_at) continue;
     if (is_allowed_fields_limit(limit)) limit.allowed_fields.clear();
@@ -150,7 +151,7 @@ void remove_item(auto& list, std::size_t index) {
 
 // Returns whether a Service can still lack an annotation after the rule has patched it. Only then
 // can a test show that the rule's `required` refuses a Service.
-bool can_lack_annotation(const ServiceRule& rule) {
+bool can_patched_service_lack_annotation(const ServiceRule& rule) {
   // A template has no value if it uses a missing label, or the name of a Service with generateName.
   const auto may_have_no_value = [](const AnnotationRule& annotation) {
     using enum ValueTemplate::Piece::Kind;
@@ -172,13 +173,14 @@ bool have_same_value(const AnnotationRule& left, const AnnotationRule& right) {
 }
 
 // Returns whether the rule's `operations` leave out every request that could have this finding.
-bool is_excluded_by_operations(const TextRule& rule, const FindingInfo& finding_info) {
+bool is_finding_excluded_by_rule_operations(const TextRule& rule, const FindingInfo& finding_info) {
   const auto is_left_out = [&](const Refusal& refusal) {
     return refusal.finding->code == finding_info.code &&
-           weakening_by_operations(refusal.operations, rule.filter).ceiling == Mode::off;
+           compute_weakening_by_skipped_operations(refusal.operations, rule.filter).ceiling ==
+               Mode::off;
   };
   return std::ranges::any_of(refusals_of_names(rule), is_left_out) ||
-         std::ranges::any_of(refusals_of_changes(rule), is_left_out);
+         std::ranges::any_of(refusals_of_tenant_changes(rule), is_left_out);
 }
 
 // Splits a policy into the parts that tests should cover, such as rules and limits. Each part comes
@@ -194,16 +196,16 @@ class PolicyPartCollector {
   std::vector<PolicyPart> collect_parts() && {
     Mode strictest_service_mode = Mode::off;
     for (std::size_t i = 0; i < model_.services.size(); ++i) {
-      add_service_rule(i);
+      collect_parts_of_service_rule(i);
       strictest_service_mode = std::max(strictest_service_mode, mode_of(model_.services[i]));
     }
     for (std::size_t i = 0; i < model_.common_annotations.size(); ++i)
       add_part("commonAnnotations: " + model_.common_annotations[i].key, strictest_service_mode,
                [i](Model& model) { remove_item(model.common_annotations, i); });
-    for (std::size_t i = 0; i < model_.texts.size(); ++i) add_text_rule(i);
+    for (std::size_t i = 0; i < model_.texts.size(); ++i) collect_parts_of_file_rule(i);
     add_limits("", Mode::enforce, /*filter=*/nullptr, model_.retention,
                [](Model& model) -> auto& { return model.retention; });
-    add_raised_severities();
+    collect_warnings_raised_to_errors();
     return std::move(parts_);
   }
 
@@ -219,7 +221,8 @@ class PolicyPartCollector {
   }
 
   // Adds a whole rule, which counts as covered as soon as it matches some test's object.
-  void add_part_covered_by_match(std::string name, Mode mode, std::function<void(Model&)> remove) {
+  void add_rule_covered_by_any_matching_test(std::string name, Mode mode,
+                                             std::function<void(Model&)> remove) {
     if (mode == Mode::off) return;
     parts_.push_back(
         {.name = std::move(name), .remove = std::move(remove), .can_fail_test = false});
@@ -227,31 +230,33 @@ class PolicyPartCollector {
 
   // Returns the strictest mode that the rule has in any of its namespaces.
   [[nodiscard]] Mode mode_of(const Rule& rule) const {
-    return under_ceiling(rule.mode, highest_ceiling(policy_, rule.filter.namespaces));
+    return under_ceiling(rule.mode, max_mode_in_any_namespace(policy_, rule.filter.namespaces));
   }
 
   // Returns the rule's mode for one finding, which a severity or a suppression may lower.
   [[nodiscard]] Mode mode_of(const Rule& rule, const FindingInfo& finding_info) const {
     const Refusal refusal{.finding = &finding_info, .what = "", .operations = {}};
     const RefusalScope scope{.namespaces = rule.filter.namespaces};
-    return under_ceiling(mode_of(rule), weakening_of(refusal, scope, model_, now_).ceiling);
+    return under_ceiling(mode_of(rule),
+                         compute_refusal_weakening(refusal, scope, model_, now_).ceiling);
   }
 
-  [[nodiscard]] Mode mode_of_protection(const TextRule& rule,
-                                        const FindingInfo& finding_info) const {
-    return is_excluded_by_operations(rule, finding_info) ? Mode::off : mode_of(rule, finding_info);
+  [[nodiscard]] Mode effective_mode_for_finding(const TextRule& rule,
+                                                const FindingInfo& finding_info) const {
+    return is_finding_excluded_by_rule_operations(rule, finding_info) ? Mode::off
+                                                                      : mode_of(rule, finding_info);
   }
 
   // Adds the parts of a rule for Services that tests should cover: each annotation, `exact` (which
   // refuses other values) and `required` (which refuses a missing annotation). A rule that the
   // built-in preset lacks is also added as a whole.
-  void add_service_rule(std::size_t rule_index) {
+  void collect_parts_of_service_rule(std::size_t rule_index) {
     const ServiceRule& rule = model_.services[rule_index];
     const std::string name = "services/" + rule.name;
     const auto preset_rule = std::ranges::find(preset_.services, rule.name, &Rule::name);
     const bool is_new_rule = preset_rule == preset_.services.end();
     if (is_new_rule)
-      add_part_covered_by_match(name, mode_of(rule), [rule_index](Model& model) {
+      add_rule_covered_by_any_matching_test(name, mode_of(rule), [rule_index](Model& model) {
         model.services[rule_index].mode = Mode::off;
       });
     const std::size_t first_part = parts_.size();
@@ -260,7 +265,7 @@ class PolicyPartCollector {
     if (rule.is_exact)
       add_part(name + ": exact", mode_of(rule, code::service_different_value),
                [rule_index](Model& model) { model.services[rule_index].is_exact = false; });
-    if (rule.required && can_lack_annotation(rule))
+    if (rule.required && can_patched_service_lack_annotation(rule))
       add_part(name + ": required", mode_of(rule, code::service_missing_annotation),
                [rule_index](Model& model) { model.services[rule_index].required = false; });
     // If the whole rule is untested, the report lists only the rule instead of each of its parts.
@@ -290,7 +295,7 @@ class PolicyPartCollector {
   // Adds the parts of a rule for files that tests should cover: its limits, keys such as
   // `maxTenants`, and its restrictions on changes. A rule that the built-in preset lacks is also
   // added as a whole.
-  void add_text_rule(std::size_t rule_index) {
+  void collect_parts_of_file_rule(std::size_t rule_index) {
     const TextRule& rule = model_.texts[rule_index];
     // `rule_names` lists the rules for Services first, and then the rules for files.
     const std::string name =
@@ -306,7 +311,7 @@ class PolicyPartCollector {
       if (rule.limits.empty())
         add_part(name, mode_of(rule), remove_rule);
       else
-        add_part_covered_by_match(name, mode_of(rule), remove_rule);
+        add_rule_covered_by_any_matching_test(name, mode_of(rule), remove_rule);
     }
     add_limits(name + ": ", mode_of(rule), &rule.filter, rule.limits,
                [rule_index](Model& model) -> auto& { return model.texts[rule_index].limits; });
@@ -314,19 +319,20 @@ class PolicyPartCollector {
     TextRule unprotected = rule;
     for (const Protection& protection : protections)
       if (protection.remove_from(unprotected))
-        add_part(name + ": " + protection.key, mode_of_protection(rule, *protection.finding_info),
+        add_part(name + ": " + protection.key,
+                 effective_mode_for_finding(rule, *protection.finding_info),
                  [rule_index, protection](Model& model) {
                    protection.remove_from(model.texts[rule_index]);
                  });
     for (std::size_t j = 0; j < rule.changes.immutable.size(); ++j)
       add_part(name + ": changes.immutable of " + rule.changes.immutable[j],
-               mode_of_protection(rule, code::tenants_immutable_field),
+               effective_mode_for_finding(rule, code::tenants_immutable_field),
                [rule_index, j](Model& model) {
                  remove_item(model.texts[rule_index].changes.immutable, j);
                });
     for (std::size_t j = 0; j < rule.changes.maximum.size(); ++j)
       add_part(name + ": changes.maxChange of " + rule.changes.maximum[j].path,
-               mode_of_protection(rule, code::tenants_change_too_large),
+               effective_mode_for_finding(rule, code::tenants_change_too_large),
                [rule_index, j](Model& model) {
                  remove_item(model.texts[rule_index].changes.maximum, j);
                });
@@ -349,12 +355,15 @@ class PolicyPartCollector {
         // Skip a refusal that needs no test of its own. For example, a `max` implies that
         // "unlimited" is refused too.
         if (refusal.is_implied) continue;
-        const Mode mode = std::min({ceiling, limit.mode, highest_ceiling(policy_, limit.namespaces),
-                                    weakening_of(refusal, scope, model_, now_).ceiling});
+        const Mode mode =
+            std::min({ceiling, limit.mode, max_mode_in_any_namespace(policy_, limit.namespaces),
+                      compute_refusal_weakening(refusal, scope, model_, now_).ceiling});
         if (mode == Mode::off) continue;
-        add_part(prefix + name_of_demand(limit, refusal), mode,
-                 [get_limits, finding_code = refusal.finding->code, position = limit.written_at](
-                     Model& model) { remove_demand(finding_code, position, get_limits(model)); });
+        add_part(prefix + describe_limit_constraint(limit, refusal), mode,
+                 [get_limits, finding_code = refusal.finding->code,
+                  position = limit.written_at](Model& model) {
+                   remove_constraint_from_limit(finding_code, position, get_limits(model));
+                 });
         parts_.back().is_exception = limit.is_exception;
       }
     }
@@ -362,15 +371,15 @@ class PolicyPartCollector {
 
   // Adds each warning that the policy raises to an error, as a part for tests to cover. Warnings
   // that the built-in preset already raises are left out.
-  void add_raised_severities() {
+  void collect_warnings_raised_to_errors() {
     if (effective_mode(policy_) != Mode::enforce) return;
     for (const auto& entry : model_.severities) {
       const FindingInfo& finding = *find_finding(entry.first);
       const bool is_raised = entry.second == Severity::error && finding.effect == Effect::warning &&
                              std::ranges::count(preset_.severities, entry) == 0;
-      if (is_raised && can_refuse_if_raised(finding, model_))
+      if (is_raised && can_refuse_write_if_raised_to_error(finding, model_))
         add_part("severity: " + entry.first,
-                 weakening_by_suppressions(finding, RefusalScope(), model_, now_).ceiling,
+                 compute_weakening_by_suppressions(finding, RefusalScope(), model_, now_).ceiling,
                  [code = entry.first](Model& model) { model.severities.erase(code); });
     }
   }
@@ -384,8 +393,8 @@ class PolicyPartCollector {
 
 }  // namespace
 
-std::vector<PolicyPart> list_policy_parts(const Policy& policy, std::string_view extends,
-                                          std::chrono::sys_seconds now) {
+std::vector<PolicyPart> list_removable_policy_parts(const Policy& policy, std::string_view extends,
+                                                    std::chrono::sys_seconds now) {
   const auto preset_yaml = preset(extends);
   if (!preset_yaml) return PolicyPartCollector(policy, Model(), now).collect_parts();
   return PolicyPartCollector(policy, load_policy(*preset_yaml).value().policy.model(), now)
@@ -393,7 +402,7 @@ std::vector<PolicyPart> list_policy_parts(const Policy& policy, std::string_view
 }
 
 // The parts are removed from last to first, so that the indices of the remaining ones stay valid.
-Policy without_parts(const Policy& policy, std::span<const PolicyPart* const> parts) {
+Policy copy_policy_without_parts(const Policy& policy, std::span<const PolicyPart* const> parts) {
   return edited(policy, [parts](Model& model) {
     for (const PolicyPart* part : std::views::reverse(parts)) part->remove(model);
   });

@@ -22,7 +22,7 @@ bool is_enforced(const Rule& rule) {
 
 // Returns whether the policy enforces a rule for this kind of file. `texts` has its rules for files
 // in ConfigMaps, and TextFormat::config stands for tempo.yaml.
-bool enforces_format(const Model& model, TextFormat format) {
+bool enforces_rule_for_file_format(const Model& model, TextFormat format) {
   return std::ranges::any_of(model.texts, [format](const TextRule& rule) {
     return rule.format == format && is_enforced(rule);
   });
@@ -36,22 +36,23 @@ bool enforces_limit_on_defaults(const TextRule& rule) {
          });
 }
 
-bool enforces_rollouts_of(std::string_view group, const Model& model) {
+bool enforces_rule_for_api_group(std::string_view group, const Model& model) {
   return std::ranges::any_of(model.rollouts, [group](const RolloutRule& rule) {
     return rule.group == group && rule.mode == Mode::enforce;
   });
 }
 
-// Implements can_refuse_if_raised() for the codes whose prefix does not show which kind of rule
-// reports them. Returns nullopt for all other codes.
-std::optional<bool> can_refuse_special_code(std::string_view finding_code, const Model& model) {
+// Implements can_refuse_write_if_raised_to_error() for the codes whose prefix does not show which
+// kind of rule reports them. Returns nullopt for all other codes.
+std::optional<bool> can_refuse_code_with_ambiguous_prefix(std::string_view finding_code,
+                                                          const Model& model) {
   if (finding_code == code::configmap_defaults_above_limit.code)
     return std::ranges::any_of(model.texts, enforces_limit_on_defaults);
   if (is_one_of(finding_code,
                 {code::manifest_version_differs.code, code::manifest_leaves_policy.code}))
-    return enforces_rollouts_of(workload_group, model);
+    return enforces_rule_for_api_group(workload_group, model);
   if (finding_code == code::manifest_tenant_name.code)
-    return enforces_rollouts_of(operator_group, model);
+    return enforces_rule_for_api_group(operator_group, model);
   return std::nullopt;
 }
 
@@ -60,19 +61,20 @@ std::optional<bool> can_refuse_special_code(std::string_view finding_code, const
 // A code such as overrides/no-rate-limit starts with its "area", which shows what kind of rule
 // reports it. For areas that are not listed here, the webhook reports a warning only as advice, or
 // not at all.
-bool can_refuse_if_raised(const FindingInfo& warning, const Model& model) {
+bool can_refuse_write_if_raised_to_error(const FindingInfo& warning, const Model& model) {
   if (warning.is_only_advice) return false;
-  if (const auto answer = can_refuse_special_code(warning.code, model)) return *answer;
+  if (const auto answer = can_refuse_code_with_ambiguous_prefix(warning.code, model))
+    return *answer;
   const std::string_view area = warning.code.substr(0, warning.code.find('/'));
   // The area "change" is about updates that lose traces, for which the policy has a separate mode.
   if (area == "change") return model.loss_mode == Mode::enforce;
   if (area == "config" || warning.code == code::configmap_plaintext_credential.code)
-    return enforces_format(model, TextFormat::config);
-  if (area == "declared") return enforces_format(model, TextFormat::declared_tenants);
+    return enforces_rule_for_file_format(model, TextFormat::config);
+  if (area == "declared") return enforces_rule_for_file_format(model, TextFormat::declared_tenants);
   if (is_one_of(area, {"annotation", "service"}))
     return std::ranges::any_of(model.services, is_enforced);
   return is_one_of(area, {"configmap", "overrides", "tempo", "tenants"}) &&
-         enforces_format(model, TextFormat::overrides);
+         enforces_rule_for_file_format(model, TextFormat::overrides);
 }
 
 }  // namespace tempo_admission::policy

@@ -11,6 +11,7 @@ namespace tempo_admission::policy {
 
 // Returns whether the webhook could refuse some write if this warning were an error. `warning`
 // describes a kind of finding, such as overrides/no-rate-limit.
-[[nodiscard]] bool can_refuse_if_raised(const FindingInfo& warning, const Model& model);
+[[nodiscard]] bool can_refuse_write_if_raised_to_error(const FindingInfo& warning,
+                                                       const Model& model);
 
 }  // namespace tempo_admission::policy

@@ -26,20 +26,20 @@ namespace {
 
 // Returns a key that is equal for the same finding with and without variable expansion. The key
 // holds references into `finding`. The message is left out, because it may quote a value.
-auto identity_across_readings(const Finding& finding) {
+auto expansion_independent_finding_key(const Finding& finding) {
   const Diagnostic& problem = finding.what;
   return std::tie(problem.position, problem.path, problem.code, problem.severity, finding.key,
                   finding.rule);
 }
 
 // Returns the findings in `reading` that are not in `other`.
-std::vector<Finding*> find_exclusive_findings(Decision& reading, const Decision& other) {
-  std::set<decltype(identity_across_readings(other.findings.front()))> other_identities;
+std::vector<Finding*> find_findings_only_in_first(Decision& reading, const Decision& other) {
+  std::set<decltype(expansion_independent_finding_key(other.findings.front()))> other_identities;
   for (const auto& finding : other.findings)
-    other_identities.insert(identity_across_readings(finding));
+    other_identities.insert(expansion_independent_finding_key(finding));
   std::vector<Finding*> exclusive;
   for (auto& finding : reading.findings)
-    if (!other_identities.contains(identity_across_readings(finding)))
+    if (!other_identities.contains(expansion_independent_finding_key(finding)))
       exclusive.push_back(&finding);
   return exclusive;
 }
@@ -54,7 +54,7 @@ Mode strictest_error_mode(const std::vector<Finding*>& findings) {
 
 // Lowers a finding to a warning, because it applies only with -config.expand-env or only without.
 // Severities are set by the collector alone, so this adds the evidence and lets the collector act.
-void lower_to_conditional_warning(Finding& finding, const FindingCollector& collector) {
+void lower_to_expand_env_dependent_warning(Finding& finding, const FindingCollector& collector) {
   finding.evidence.add(Evidence::one_reading);
   collector.weigh(finding);
 }
@@ -68,8 +68,9 @@ void drop_automatic_fix(Diagnostic& problem) {
 // Prefixes each finding's message with a `condition` such as "with -config.expand-env: ". The
 // findings apply only under that condition. They become warnings, because Tempo may run with the
 // opposite setting.
-void make_conditional(const std::vector<Finding*>& findings, std::string_view condition,
-                      Mode other_error_mode, const FindingCollector& collector) {
+void mark_findings_as_expand_env_dependent(const std::vector<Finding*>& findings,
+                                           std::string_view condition, Mode other_error_mode,
+                                           const FindingCollector& collector) {
   for (auto* finding : findings) {
     Diagnostic& problem = finding->what;
     problem.message.insert(0, condition);
@@ -78,13 +79,13 @@ void make_conditional(const std::vector<Finding*>& findings, std::string_view co
     // strict.
     const bool fails_both_ways =
         problem.severity == Severity::error && finding->mode <= other_error_mode;
-    if (!fails_both_ways) lower_to_conditional_warning(*finding, collector);
+    if (!fails_both_ways) lower_to_expand_env_dependent_warning(*finding, collector);
   }
 }
 
 // Merges the answers to whether Tempo loads and runs the files. An answer is kept only if it is the
 // same with and without variable expansion.
-void join_verdicts(Decision& joint, const Decision& other) {
+void merge_tempo_load_results(Decision& joint, const Decision& other) {
   joint.tempo_accepts = tempo::agreed_answer(joint.tempo_accepts, other.tempo_accepts);
   joint.tempo_runs = tempo::agreed_answer(joint.tempo_runs, other.tempo_runs);
   joint.loaded_by = joint.loaded_by & other.loaded_by;
@@ -99,20 +100,20 @@ void join_verdicts(Decision& joint, const Decision& other) {
 // Returns whether the finding applies whether or not Tempo expands variables. That is true of lost
 // traces, retentions inherited from tempo.yaml, and findings that depend on a fetched ConfigMap.
 // These are searched for only once, in the pass that expands variables.
-bool is_independent_of_expansion(const Finding& finding) {
+bool is_independent_of_env_expansion(const Finding& finding) {
   return is_about_loss(finding.what) || finding.evidence.has(Evidence::inherited) ||
          finding.evidence.has(Evidence::fetched_file);
 }
 
 // Moves the findings that do not depend on variable expansion out of the decision, and returns
 // them.
-Decision take_unconditional_findings(Decision& decision) {
+Decision take_findings_independent_of_expansion(Decision& decision) {
   Decision unconditional;
   for (Finding& finding : std::exchange(decision.findings, {}))
-    (is_independent_of_expansion(finding) ? unconditional : decision)
+    (is_independent_of_env_expansion(finding) ? unconditional : decision)
         .findings.push_back(std::move(finding));
   for (SuppressedFinding& suppressed : std::exchange(decision.suppressed, {}))
-    (is_independent_of_expansion(suppressed.finding) ? unconditional : decision)
+    (is_independent_of_env_expansion(suppressed.finding) ? unconditional : decision)
         .suppressed.push_back(std::move(suppressed));
   decision.suppressed_count -= unconditional.suppressed.size();
   return unconditional;
@@ -128,7 +129,7 @@ bool contains_an_error(const Decision& decision) {
 // that were only counted cannot be matched individually with those of the `other` pass. A count is
 // kept in two cases: the other pass has the same count, or it has no count and this count includes
 // no errors.
-void discard_differing_counts(Decision& reading, const Decision& other) {
+void discard_differing_omitted_finding_counts(Decision& reading, const Decision& other) {
   for (Finding& summary : reading.findings) {
     if (!summary.omitted) continue;
     const auto other_summary = std::ranges::find_if(other.findings, [&](const Finding& candidate) {
@@ -140,15 +141,18 @@ void discard_differing_counts(Decision& reading, const Decision& other) {
   }
 }
 
-Decision join_readings(Decision literal, Decision expanded, const FindingCollector& collector) {
-  discard_differing_counts(literal, expanded);
-  discard_differing_counts(expanded, literal);
-  const auto only_expanded = find_exclusive_findings(expanded, literal);
-  const auto only_literal = find_exclusive_findings(literal, expanded);
+Decision merge_literal_and_expanded_decisions(Decision literal, Decision expanded,
+                                              const FindingCollector& collector) {
+  discard_differing_omitted_finding_counts(literal, expanded);
+  discard_differing_omitted_finding_counts(expanded, literal);
+  const auto only_expanded = find_findings_only_in_first(expanded, literal);
+  const auto only_literal = find_findings_only_in_first(literal, expanded);
   const Mode expanded_error_mode = strictest_error_mode(only_expanded);
   const Mode literal_error_mode = strictest_error_mode(only_literal);
-  make_conditional(only_expanded, "with -config.expand-env: ", literal_error_mode, collector);
-  make_conditional(only_literal, "without -config.expand-env: ", expanded_error_mode, collector);
+  mark_findings_as_expand_env_dependent(only_expanded,
+                                        "with -config.expand-env: ", literal_error_mode, collector);
+  mark_findings_as_expand_env_dependent(
+      only_literal, "without -config.expand-env: ", expanded_error_mode, collector);
 
   // List the findings that occur only with expanded variables first. A denial shows only the first
   // few errors, and the pass without expansion may have one error for each ${VARIABLE}.
@@ -176,7 +180,7 @@ Decision join_readings(Decision literal, Decision expanded, const FindingCollect
   // List each rule once, whether it selected the object with or without variable expansion.
   for (const RuleHit& hit : expanded.rules)
     if (std::ranges::count(joint.rules, hit.rule, &RuleHit::rule) == 0) joint.rules.push_back(hit);
-  join_verdicts(joint, expanded);
+  merge_tempo_load_results(joint, expanded);
   return joint;
 }
 
@@ -184,14 +188,14 @@ Decision join_readings(Decision literal, Decision expanded, const FindingCollect
 
 Decision for_either_reading(Decision literal, Decision expanded, Search search,
                             const FindingCollector& collector) {
-  Decision unconditional = take_unconditional_findings(expanded);
+  Decision unconditional = take_findings_independent_of_expansion(expanded);
   // If the work budget ran out, keep the errors found without expansion. The pass with expansion
   // runs second, and may lack an error only because it stopped early. Merging the two would then
   // wrongly lower that error to a warning.
   const bool keeps_literal_errors = search == Search::cut_short && contains_an_error(literal);
-  Decision result = keeps_literal_errors
-                        ? std::move(literal)
-                        : join_readings(std::move(literal), std::move(expanded), collector);
+  Decision result = keeps_literal_errors ? std::move(literal)
+                                         : merge_literal_and_expanded_decisions(
+                                               std::move(literal), std::move(expanded), collector);
   std::ranges::move(unconditional.findings, std::back_inserter(result.findings));
   std::ranges::move(unconditional.suppressed, std::back_inserter(result.suppressed));
   result.suppressed_count += unconditional.suppressed.size();

@@ -24,7 +24,7 @@ namespace {
 constexpr std::size_t max_excused_violations = 5000;
 constexpr std::size_t max_excused_name_bytes = 256;
 
-void record_excuse_per_tenant(Excuse excuse, const Finding& finding, Excused& excused) {
+void record_allow_reason_per_tenant(Excuse excuse, const Finding& finding, Excused& excused) {
   if (excuse == Excuse::none) return;
   if (excuse == Excuse::ratchet) return record_excuse(ExcusedViolation{.excuse = excuse}, excused);
   const auto record = [&](std::string_view tenant) {
@@ -70,7 +70,7 @@ void redact_tenant_names(const kube::AdmissionRequest& request, Excused& excused
 // Returns whether the list of tolerated violations may be incomplete, because some findings were
 // only counted and not listed. For an operator resource, only the listed findings of its files are
 // known.
-bool may_lack_violations(const kube::AdmissionRequest& request, const Decision& decision) {
+bool may_have_unlisted_violations(const kube::AdmissionRequest& request, const Decision& decision) {
   const bool has_only_listed_findings = !request.kind.group.empty();
   return (has_only_listed_findings && decision.suppressed_count > decision.suppressed.size()) ||
          std::ranges::any_of(decision.findings, [&](const Finding& finding) {
@@ -109,7 +109,7 @@ void record_excuse(ExcusedViolation violation, Excused& excused) {
 void record_excuse(const Finding& finding, Excused& excused) {
   if (finding.evidence.has(Evidence::patched_if_enforced)) return;
   const bool is_error = finding.what.severity == Severity::error;
-  record_excuse_per_tenant(
+  record_allow_reason_per_tenant(
       is_error ? excuse_of_mode(finding.mode, finding.evidence) : finding.excuse, finding, excused);
 }
 
@@ -120,8 +120,8 @@ void record_excuse(const SuppressedFinding& suppressed, Excused& excused) {
   const bool is_new_violation =
       finding.what.severity == Severity::error ||
       (finding.excuse != Excuse::none && finding.excuse != Excuse::ratchet);
-  record_excuse_per_tenant(is_new_violation ? suppression_excuse : finding.excuse, finding,
-                           excused);
+  record_allow_reason_per_tenant(is_new_violation ? suppression_excuse : finding.excuse, finding,
+                                 excused);
 }
 
 void append_excuses(Excused part, Excused& excused) {
@@ -141,7 +141,7 @@ Excused excuses_of(const Question& question, const Decision& decision) {
   for (const Finding& finding : decision.findings) record_excuse(finding, excused);
   for (const SuppressedFinding& suppressed : decision.suppressed)
     record_excuse(suppressed, excused);
-  excused.is_cut |= may_lack_violations(question.request, decision);
+  excused.is_cut |= may_have_unlisted_violations(question.request, decision);
   redact_tenant_names(question.request, excused);
   return excused;
 }

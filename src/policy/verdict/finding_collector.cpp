@@ -41,7 +41,7 @@ struct EvidenceRow {
   Outcome lenient, lenient_dry_run, strict, strict_dry_run;
 };
 
-constexpr EvidenceRow in_all_situations(Evidence evidence, Outcome outcome) {
+constexpr EvidenceRow make_row_with_uniform_outcome(Evidence evidence, Outcome outcome) {
   return {.evidence = evidence,
           .lenient = outcome,
           .lenient_dry_run = outcome,
@@ -74,34 +74,34 @@ constexpr auto evidence_table = [] {
       {Evidence::unchecked_secret,  dropped,     dropped,     warns,       warns},
 
       // The stored object has the same problem, and the rule tolerates old problems.
-      in_all_situations(Evidence::old, old),
+      make_row_with_uniform_outcome(Evidence::old, old),
       // The problem, such as a nearly full ConfigMap, gets no worse. An error counts as old.
-      in_all_situations(Evidence::no_worse, old_if_error),
+      make_row_with_uniform_outcome(Evidence::no_worse, old_if_error),
       // The write edits a tenant without fixing its old problem. An error stays an error.
-      in_all_situations(Evidence::kept_by_edit, old_if_warning),
+      make_row_with_uniform_outcome(Evidence::kept_by_edit, old_if_warning),
       // The write only improves the affected tenant, so the remaining problem is a warning.
-      in_all_situations(Evidence::improved, warns),
+      make_row_with_uniform_outcome(Evidence::improved, warns),
       // The stored Service has the same problem in its annotations.
-      in_all_situations(Evidence::old_annotation, warns),
+      make_row_with_uniform_outcome(Evidence::old_annotation, warns),
       // The stored workload has the same problem, so a refusal would only block the repair.
-      in_all_situations(Evidence::protects_no_pod, warns),
+      make_row_with_uniform_outcome(Evidence::protects_no_pod, warns),
       // The write only takes back the last change, as a rollback does.
-      in_all_situations(Evidence::undo, warns),
+      make_row_with_uniform_outcome(Evidence::undo, warns),
       // The finding depends on whether Tempo runs with -config.expand-env, which is not known.
-      in_all_situations(Evidence::one_reading, warns),
+      make_row_with_uniform_outcome(Evidence::one_reading, warns),
       // The finding is worth knowing, but shows nothing that this write breaks.
-      in_all_situations(Evidence::advice, warns),
+      make_row_with_uniform_outcome(Evidence::advice, warns),
       // The object's files look like Tempo's, but it lacks the labels by which a rule selects.
-      in_all_situations(Evidence::unlabelled, unenforced),
+      make_row_with_uniform_outcome(Evidence::unlabelled, unenforced),
 
       // These kinds have no effect here. They mark findings for the code that later merges the
       // findings and formats the answer.
-      in_all_situations(Evidence::retention_limit, unchanged),
-      in_all_situations(Evidence::inherited, unchanged),
-      in_all_situations(Evidence::just_corrected, unchanged),
-      in_all_situations(Evidence::confirmed, unchanged),
-      in_all_situations(Evidence::patched_if_enforced, unchanged),
-      in_all_situations(Evidence::awaits_config_map, unchanged),
+      make_row_with_uniform_outcome(Evidence::retention_limit, unchanged),
+      make_row_with_uniform_outcome(Evidence::inherited, unchanged),
+      make_row_with_uniform_outcome(Evidence::just_corrected, unchanged),
+      make_row_with_uniform_outcome(Evidence::confirmed, unchanged),
+      make_row_with_uniform_outcome(Evidence::patched_if_enforced, unchanged),
+      make_row_with_uniform_outcome(Evidence::awaits_config_map, unchanged),
   });
   // clang-format on
 }();
@@ -140,13 +140,13 @@ bool is_error_in_policy(const Model& model, const Diagnostic& problem) {
   return severity_in_policy(model, problem, problem.severity) == Severity::error;
 }
 
-bool counts_as_old(const Outcomes& outcomes, Severity severity) {
+bool counts_as_preexisting_problem(const Outcomes& outcomes, Severity severity) {
   return outcomes.has(Outcome::old) ||
          outcomes.has(severity == Severity::error ? Outcome::old_if_error
                                                   : Outcome::old_if_warning);
 }
 
-void lower_to_old_warning(const Model& model, Finding& finding) {
+void lower_to_preexisting_problem_warning(const Model& model, Finding& finding) {
   Diagnostic& problem = finding.what;
   finding.evidence.add(Evidence::old);
   problem.is_old = true;
@@ -169,7 +169,8 @@ bool is_violation(const Model& model, const Finding& finding, bool is_raised) {
 // Returns why a violation is only a warning. The last two results, `uncertain` and `dry_run`, cover
 // all remaining evidence. So a new row in `evidence_table` cannot leave a violation without a
 // reason.
-Excuse excuse_for_warning(EvidenceSet evidence, Enforcement enforcement, const Model& model) {
+Excuse find_why_violation_only_warns(EvidenceSet evidence, Enforcement enforcement,
+                                     const Model& model) {
   if (evidence.has(Evidence::old) || evidence.has(Evidence::old_annotation)) return Excuse::ratchet;
   if (evidence.has(Evidence::undo)) return Excuse::undo;
   if (evidence.has(Evidence::improved)) return Excuse::improvement;
@@ -192,13 +193,13 @@ std::string_view path_without_tenant(const Diagnostic& problem) {
 
 }  // namespace
 
-FindingCollector FindingCollector::for_rollout(Mode mode) const {
+FindingCollector FindingCollector::with_workload_mode(Mode mode) const {
   FindingCollector collector = *this;
   collector.rollout_mode_ = mode;
   return collector;
 }
 
-Mode FindingCollector::mode_in_rollout(const Finding& finding) const {
+Mode FindingCollector::mode_in_workload_review(const Finding& finding) const {
   const Mode rule_mode = finding.mode;
   if (!rollout_mode_) return rule_mode;
   // The new pods would not run, so a lenient mode of the rule for the file does not apply.
@@ -214,7 +215,7 @@ Mode FindingCollector::mode_of(Mode rule_mode, EvidenceSet evidence) const {
   return is_unenforced ? under_ceiling(rule_mode, Mode::warn) : rule_mode;
 }
 
-bool FindingCollector::is_unwanted_notice(EvidenceSet evidence) const {
+bool FindingCollector::is_notice_needing_strict_updates(EvidenceSet evidence) const {
   return Outcomes(evidence, model_, write_).has(Outcome::dropped);
 }
 
@@ -269,18 +270,19 @@ void FindingCollector::weigh(Finding& finding) const {
   if (problem.impact == Impact::minor && has_severity_override(problem))
     problem.impact = Impact::ordinary;
   if (finding.evidence.has(Evidence::one_reading)) doubt_outage(problem);
-  finding.mode = mode_of(mode_in_rollout(finding), finding.evidence);
+  finding.mode = mode_of(mode_in_workload_review(finding), finding.evidence);
   const Severity severity = severity_of(problem, finding.evidence);
   const bool needs_excuse = is_violation(
       model_, finding, outcomes.has(Outcome::may_raise) && is_error(code::change_loses_traces));
-  if (counts_as_old(outcomes, severity))
-    lower_to_old_warning(model_, finding);
+  if (counts_as_preexisting_problem(outcomes, severity))
+    lower_to_preexisting_problem_warning(model_, finding);
   else
     problem.severity = severity;
   // The severity is already final. This call is needed to clear the flags for "Tempo would stop".
   if (outcomes.has(Outcome::warns)) lower_to_warning(problem);
   if (problem.severity == Severity::warning && (needs_excuse || finding.excuse != Excuse::none))
-    finding.excuse = excuse_for_warning(finding.evidence, enforcement_of(finding.evidence), model_);
+    finding.excuse =
+        find_why_violation_only_warns(finding.evidence, enforcement_of(finding.evidence), model_);
 }
 
 // Returns the policy's suppression that turns the problem off, or null. `handling` comes from the

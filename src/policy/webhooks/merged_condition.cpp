@@ -27,7 +27,7 @@ namespace tempo_admission::policy {
 namespace {
 
 // Selects the objects that match any of its globs for labels, names or namespaces.
-class CoarseSelection {
+class ApproximateObjectSelection {
  public:
   // Adds the objects that one rule selects, and possibly more. To keep the condition short, only
   // one of the rule's requirements is tested, which all its objects meet. The branches try the most
@@ -88,7 +88,7 @@ class CoarseSelection {
 
 // Splits at each || outside parentheses. No string in our expressions has an unbalanced
 // parenthesis.
-std::vector<std::string_view> split_alternatives(std::string_view expression) {
+std::vector<std::string_view> split_at_top_level_or(std::string_view expression) {
   std::vector<std::string_view> alternatives;
   std::size_t start = 0;
   int depth = 0;
@@ -114,7 +114,7 @@ std::string_view resource_selected_by(const RuleNeeds& rule) {
 // Returns "(a) || (b)" for Services. Rules for ConfigMaps also list the data keys of their files,
 // and get "((a) || (b)) && <has one of the keys>". All rules must be about the same resource.
 MatchCondition merged_condition(const std::vector<RuleNeeds>& rules) {
-  CoarseSelection selected;
+  ApproximateObjectSelection selected;
   DataKeys keys;
   for (const RuleNeeds& rule : rules) {
     selected.add(rule.selection);
@@ -133,7 +133,7 @@ MatchCondition merged_condition(const std::vector<RuleNeeds>& rules) {
 // annotations only from the mutating webhook. ConfigMaps need no such test, because a validating
 // webhook checks them as well.
 bool merged_condition_sends(std::string_view registered_expression, const RuleNeeds& rule) {
-  const std::vector<std::string_view> registered = split_alternatives(registered_expression);
+  const std::vector<std::string_view> registered = split_at_top_level_or(registered_expression);
   // The needed test is covered if one alternative of the registered condition is the same test,
   // with the same or more globs.
   const auto is_registered = [&](const std::string& needed) {
@@ -143,7 +143,7 @@ bool merged_condition_sends(std::string_view registered_expression, const RuleNe
   };
   if (is_registered("(true)")) return true;
 
-  CoarseSelection selected;
+  ApproximateObjectSelection selected;
   selected.add(rule.selection);
   if (std::ranges::all_of(selected.alternatives(resource_selected_by(rule)), is_registered))
     return true;

@@ -28,7 +28,7 @@ using kube::SelectorOperator;
 using kube::SelectorRequirement;
 
 // Returns whether the glob is the literal name of a namespace, unlike "team-*".
-bool is_plain_namespace(const std::string& glob) {
+bool is_literal_namespace_name(const std::string& glob) {
   return glob.size() <= 63 && has_dns_label_form(glob);
 }
 
@@ -59,7 +59,7 @@ std::vector<SelectorRequirement> build_label_requirements(const ObjectFilter& fi
 // condition otherwise. `model` is the loaded policy, which can exempt namespaces from all rules.
 void restrict_to_namespaces(const Model& model, const Globs& namespace_globs, Webhook& webhook) {
   if (namespace_globs.empty()) return;
-  if (!are_plain_namespaces(namespace_globs)) {
+  if (!are_literal_namespace_names(namespace_globs)) {
     webhook.conditions.push_back(namespace_condition(namespace_globs));
     return;
   }
@@ -114,14 +114,14 @@ Selection narrowed(Selection selection, const ObjectFilter& filter) {
   return selection;
 }
 
-bool are_plain_namespaces(const Globs& globs) {
-  return std::ranges::all_of(globs, is_plain_namespace);
+bool are_literal_namespace_names(const Globs& globs) {
+  return std::ranges::all_of(globs, is_literal_namespace_name);
 }
 
 // Returns a selector for all namespaces except those that the policy exempts by their literal name.
 kube::LabelSelector judged_namespaces(const Model& model) {
   std::vector<std::string> exempt = sorted_without_duplicates(model.exempt.namespaces);
-  std::erase_if(exempt, std::not_fn(is_plain_namespace));
+  std::erase_if(exempt, std::not_fn(is_literal_namespace_name));
   if (exempt.empty()) return {};
   return {.requirements = {{.key = namespace_name_label,
                             .op = SelectorOperator::not_in,

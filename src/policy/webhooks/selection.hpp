@@ -55,7 +55,7 @@ struct Selection {
 
 // Returns whether all globs are literal names, which a namespace selector can list. A glob such as
 // "team-*" needs a match condition instead.
-[[nodiscard]] bool are_plain_namespaces(const Globs& globs);
+[[nodiscard]] bool are_literal_namespace_names(const Globs& globs);
 // Returns a selector for every namespace but those that the policy (`model`) exempts by name.
 [[nodiscard]] kube::LabelSelector judged_namespaces(const Model& model);
 

@@ -21,7 +21,7 @@ namespace {
 
 // Points to one list in a rule's `Selection`: its namespaces, its names, or the values of a label.
 // Selections that differ only in that list have the same `group_key`, and can share a webhook.
-struct VaryingList {
+struct MergeableSelectorList {
   std::vector<std::string>* items;
   std::string group_key;
 };
@@ -40,8 +40,8 @@ std::string serialize_selection(const Selection& selection) {
 
 // Returns the lists, such as the namespaces, that could be merged with those of other rules to
 // share a webhook. The preferred list comes first. The results point into `selection`.
-std::vector<VaryingList> find_varying_lists(Selection& selection) {
-  std::vector<VaryingList> lists;
+std::vector<MergeableSelectorList> find_mergeable_selector_lists(Selection& selection) {
+  std::vector<MergeableSelectorList> lists;
   const auto add = [&](std::vector<std::string>& items, const std::string& kind) {
     if (items.empty()) return;
     // The key describes everything but this list, so the list is emptied while the key is made.
@@ -51,7 +51,8 @@ std::vector<VaryingList> find_varying_lists(Selection& selection) {
   };
   // Namespaces with globs are grouped apart. A single "team-*" would force the whole group from a
   // namespace selector to a costlier match condition.
-  add(selection.namespaces, are_plain_namespaces(selection.namespaces) ? "namespaces" : "globs");
+  add(selection.namespaces,
+      are_literal_namespace_names(selection.namespaces) ? "namespaces" : "globs");
   add(selection.names, "names");
   // Never merge the values of `name_requirement`, the label that identifies Tempo. All rules that
   // share a webhook must agree on it.
@@ -72,15 +73,16 @@ struct Group {
 // Groups the selections that can share a webhook. A selection could join one group for each of its
 // lists, such as its namespaces. It joins the first with at least `min_sharing_rules` candidates,
 // or else none.
-std::vector<Group> group_selections(std::vector<Selection>& selections) {
+std::vector<Group> group_selections_by_shared_webhook(std::vector<Selection>& selections) {
   std::map<std::string, std::size_t> count_by_key;
   for (Selection& selection : selections)
-    for (const VaryingList& list : find_varying_lists(selection)) ++count_by_key[list.group_key];
+    for (const MergeableSelectorList& list : find_mergeable_selector_lists(selection))
+      ++count_by_key[list.group_key];
   std::vector<Group> groups;
   std::map<std::string, std::size_t> index_by_key;
   for (Selection& selection : selections) {
-    const std::vector<VaryingList> lists = find_varying_lists(selection);
-    const auto list = std::ranges::find_if(lists, [&](const VaryingList& candidate) {
+    const std::vector<MergeableSelectorList> lists = find_mergeable_selector_lists(selection);
+    const auto list = std::ranges::find_if(lists, [&](const MergeableSelectorList& candidate) {
       return count_by_key[candidate.group_key] >= min_sharing_rules;
     });
     if (list == lists.end()) continue;
@@ -99,7 +101,7 @@ std::map<std::string, Selection> shared_selections(std::vector<Selection> select
   std::ranges::sort(selections, {}, &Selection::webhook);
   std::map<std::string, Selection> shared;
   std::size_t number = 0;
-  for (const Group& group : group_selections(selections)) {
+  for (const Group& group : group_selections_by_shared_webhook(selections)) {
     group.list_of_first->assign(group.items.begin(), group.items.end());
     Selection& merged = *group.first;
     // The name contains only a number, so that it does not change when a rule joins or leaves. A

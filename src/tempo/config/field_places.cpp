@@ -44,8 +44,8 @@ NodeKind node_kind_for(GoKind kind) {
   return kind == GoKind::list ? NodeKind::sequence : NodeKind::scalar;
 }
 
-bool accepts_recursively(const FieldRow& row, GoNode value, Version version,
-                         std::size_t& keys_left) {
+bool field_accepts_nested_value(const FieldRow& row, GoNode value, Version version,
+                                std::size_t& keys_left) {
   const GoType& type = config_fields().type_of(row);
   if (value.kind() == NodeKind::scalar && has_custom_unmarshaler(type)) return true;
   if (!takes(row, value)) return false;
@@ -53,21 +53,21 @@ bool accepts_recursively(const FieldRow& row, GoNode value, Version version,
     --keys_left;
     const yaml::GoEntry entry = value.entry(i);
     const FieldRow* field = Fields::of(row).find(entry.key.as_string(), version).row;
-    if (field == nullptr || !accepts_recursively(*field, entry.value, version, keys_left))
+    if (field == nullptr || !field_accepts_nested_value(*field, entry.value, version, keys_left))
       return false;
   }
   return true;
 }
 
-bool accepts_recursively(const FieldRow& row, GoNode value, Version version) {
+bool field_accepts_nested_value(const FieldRow& row, GoNode value, Version version) {
   std::size_t keys_left = max_keys_of_moved_block;
-  return accepts_recursively(row, value, version, keys_left);
+  return field_accepts_nested_value(row, value, version, keys_left);
 }
 
 // Returns whether the component with this top-level key does not run, so that a hint should not
 // point there. Tempo 2.8 to 2.10 accept the settings of Tempo 3's components, but are assumed to
 // run one only if it is a -target. If the backend workers run, they replace the compactor.
-bool is_idle_component(std::string_view top_level_key, const ConfigSettings& settings) {
+bool is_component_not_running(std::string_view top_level_key, const ConfigSettings& settings) {
   if (settings.version >= Version::v3_0) return false;
   const auto is_target = [&](std::string_view name) { return is_one_of(name, settings.targets); };
   if (top_level_key == "compactor") return is_target("backend-worker") && !is_target("compactor");
@@ -79,7 +79,8 @@ bool is_idle_component(std::string_view top_level_key, const ConfigSettings& set
 // Returns the dotted path that `rows` spell, as a destination for a key that is now in `block`.
 // Returns an empty string if the key cannot be moved there: the path enters a tenant's limits, or a
 // list or map that does not already contain `block`.
-std::string reachable_path(std::span<const FieldRow* const> rows, std::string_view block) {
+std::string path_if_valid_move_destination(std::span<const FieldRow* const> rows,
+                                           std::string_view block) {
   std::string path;
   for (const FieldRow* row : rows) {
     path.append(path.empty() ? "" : ".").append(row->name);
@@ -118,7 +119,7 @@ bool field_accepts_kind(std::string_view path, NodeKind kind, Version version) {
 bool works_at(std::string_view path, GoNode value, Version version) {
   const FieldRow* row = config_fields().find(path, version);
   return row != nullptr && versions_with(path).contains(minor_of(version)) &&
-         accepts_recursively(*row, value, version);
+         field_accepts_nested_value(*row, value, version);
 }
 
 std::vector<std::string> other_places(std::string_view block, std::string_view name, GoNode value,
@@ -131,11 +132,11 @@ std::vector<std::string> other_places(std::string_view block, std::string_view n
     rows_from_top.push_back(&row);
     if (row.name != name || row.depth == 0 || !row.known_to(settings.version)) continue;
     const std::string_view top_level_key = rows_from_top.front()->name;
-    if (is_idle_component(top_level_key, settings) && !is_at_or_below(block, top_level_key))
+    if (is_component_not_running(top_level_key, settings) && !is_at_or_below(block, top_level_key))
       continue;
-    std::string path = reachable_path(rows_from_top, block);
+    std::string path = path_if_valid_move_destination(rows_from_top, block);
     if (path.empty() || is_scheduler_retention(path) ||
-        !accepts_recursively(row, value, settings.version))
+        !field_accepts_nested_value(row, value, settings.version))
       continue;
     if (paths.size() == max_paths) return {};
     paths.push_back(std::move(path));

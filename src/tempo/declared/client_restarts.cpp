@@ -21,8 +21,8 @@ struct GatewayLogin {
   int generation = 1;
 };
 
-GatewayLogin login_of(const DeclaredObjects& declared, const std::string& name,
-                      std::chrono::sys_seconds now) {
+GatewayLogin gateway_login_of_token(const DeclaredObjects& declared, const std::string& name,
+                                    std::chrono::sys_seconds now) {
   const DeclaredObjects::Token& token = declared.tokens.at(name);
   const auto policy = declared.access_policies.find(token.access_policy);
   if (!token.is_active || expiry_at(now, token.expiration) == Expiry::passed ||
@@ -33,7 +33,7 @@ GatewayLogin login_of(const DeclaredObjects& declared, const std::string& name,
           .generation = token.generation};
 }
 
-bool includes_access_of(const GatewayLogin& login, const GatewayLogin& other) {
+bool has_all_tenants_and_scopes_of(const GatewayLogin& login, const GatewayLogin& other) {
   return std::ranges::includes(login.tenants, other.tenants) &&
          std::ranges::includes(login.scopes, other.scopes);
 }
@@ -48,10 +48,12 @@ std::string_view explain_restart(const GatewayLogin& old_login, const GatewayLog
       [&](const std::string& tenant) { return new_login.tenants.contains(tenant); });
   if (!keeps_a_tenant || new_login.generation > old_login.generation)
     return "it gets a new password";
-  if (!includes_access_of(new_login, old_login) && old_login.tenants.size() > 1 &&
+  if (!has_all_tenants_and_scopes_of(new_login, old_login) && old_login.tenants.size() > 1 &&
       new_login.scopes.contains("traces:read"))
     return "queries with its old user name get 401";
-  return includes_access_of(old_login, new_login) ? "" : "its old user name lacks the new access";
+  return has_all_tenants_and_scopes_of(old_login, new_login)
+             ? ""
+             : "its old user name lacks the new access";
 }
 
 }  // namespace
@@ -62,7 +64,8 @@ std::vector<ClientRestart> find_required_client_restarts(const DeclaredObjects& 
   std::vector<ClientRestart> restarts;
   for (const auto& [name, token] : after.tokens) {
     if (!before.tokens.contains(name)) continue;
-    const auto reason = explain_restart(login_of(before, name, now), login_of(after, name, now));
+    const auto reason = explain_restart(gateway_login_of_token(before, name, now),
+                                        gateway_login_of_token(after, name, now));
     if (reason.empty()) continue;
     const std::string display_name = may_repeat(name) ? name : "<redacted>";
     restarts.push_back(

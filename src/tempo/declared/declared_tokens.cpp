@@ -38,7 +38,7 @@ std::string describe_token(std::string_view name) {
   return name.empty() ? "the token" : "token " + quoted_or_redacted(name);
 }
 
-std::string format_tenants_suffix(const std::set<std::string>& tenants) {
+std::string format_tenant_list_in_parentheses(const std::set<std::string>& tenants) {
   constexpr std::size_t max_bytes = 200;
   if (tenants.empty()) return {};
   std::string names;
@@ -61,7 +61,7 @@ bool names_its_token(const Diagnostic& finding) {
                     code::declared_system_namespace.code});
 }
 
-void merge_token_into_message(Diagnostic& finding, const Diagnostic& duplicate) {
+void append_duplicate_token_to_message(Diagnostic& finding, const Diagnostic& duplicate) {
   constexpr std::string_view token_prefix = "token '";
   const std::size_t begin = duplicate.message.find(token_prefix);
   if (begin == std::string::npos || finding.message == duplicate.message) return;

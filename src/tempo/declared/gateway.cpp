@@ -22,7 +22,7 @@ constexpr std::size_t max_user_tenants_bytes = 4096;
 // pkg/services/sqlstore/migrations/datasource_mig.go.
 constexpr std::size_t max_grafana_user_bytes = 255;
 
-void check_enforceable(const DeclaredAccessPolicy& policy, DeclaredReport& report) {
+void check_gateway_can_enforce_policy(const DeclaredAccessPolicy& policy, DeclaredReport& report) {
   const auto report_unenforceable = [&](const LocatedText& scalar, const char* message,
                                         const char* hint) {
     report.add(code::declared_unenforceable,
@@ -53,7 +53,8 @@ void check_enforceable(const DeclaredAccessPolicy& policy, DeclaredReport& repor
 }
 
 // Returns the length of "TENANT|TENANT.SCOPE.", as src/provision/password_file.cpp writes it.
-std::size_t user_prefix_bytes(const DeclaredObjects& objects, const std::string& access_policy) {
+std::size_t user_name_prefix_length(const DeclaredObjects& objects,
+                                    const std::string& access_policy) {
   std::size_t bytes = 0;
   for (const std::string& tenant : active_tenants(objects, access_policy))
     bytes += tenant.size() + 1;
@@ -86,7 +87,7 @@ void check_user_names(const Declaration& declaration, const DeclaredObjects& obj
   std::map<std::string_view, std::size_t> prefix_bytes;
   for (const auto& [name, policy] : objects.access_policies)
     if (policy.scopes.contains("traces:read"))
-      prefix_bytes[name] = user_prefix_bytes(objects, name);
+      prefix_bytes[name] = user_name_prefix_length(objects, name);
   TokenWords token_words(objects);
   for (const auto& token : declaration.tokens)
     check_user_name(token, prefix_bytes, token_words, report);
@@ -96,7 +97,8 @@ void check_user_names(const Declaration& declaration, const DeclaredObjects& obj
 
 void check_for_gateway(const Declaration& declaration, const DeclaredObjects& objects,
                        DeclaredReport& report) {
-  for (const auto& policy : declaration.access_policies) check_enforceable(policy, report);
+  for (const auto& policy : declaration.access_policies)
+    check_gateway_can_enforce_policy(policy, report);
   check_user_names(declaration, objects, report);
   if (declaration.tenants.empty() && declaration.access_policies.empty())
     report.add(code::declared_unenforceable, {},

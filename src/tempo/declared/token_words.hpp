@@ -21,13 +21,14 @@ class TokenWords {
   // is truncated.
   [[nodiscard]] std::string sentence(const DeclaredToken& token, const std::string& predicate) {
     return describe_token(token.name ? token.name->text : "") + ' ' + predicate +
-           tenants_suffix(token);
+           cached_tenant_list_text(token);
   }
 
   // Returns whether the token, its access policy or all its tenants are inactive.
   [[nodiscard]] bool is_revoked(const DeclaredToken& token) {
     if (token.status && token.status->text == "inactive") return true;
-    return declared_.access_policies.contains(policy_of(token)) && tenants_suffix(token).empty();
+    return declared_.access_policies.contains(policy_of(token)) &&
+           cached_tenant_list_text(token).empty();
   }
 
  private:
@@ -35,9 +36,10 @@ class TokenWords {
     return std::string(token.access_policy ? token.access_policy->text : std::string_view());
   }
 
-  const std::string& tenants_suffix(const DeclaredToken& token) {
+  const std::string& cached_tenant_list_text(const DeclaredToken& token) {
     const auto [cached, is_new] = tenants_suffixes_.try_emplace(policy_of(token));
-    if (is_new) cached->second = format_tenants_suffix(active_tenants(declared_, cached->first));
+    if (is_new)
+      cached->second = format_tenant_list_in_parentheses(active_tenants(declared_, cached->first));
     return cached->second;
   }
 

@@ -32,7 +32,8 @@ bool is_written_by_user(const ConfigLayer& layer, Position position) {
 
 std::optional<Setting> setting_in_layer(const ConfigLayer& layer, std::string_view field,
                                         Containers containers) {
-  if (auto unknown = setting_from_placeholders(layer.placeholders, field, containers))
+  if (auto unknown =
+          unknown_setting_if_variable_covers_field(layer.placeholders, field, containers))
     return unknown;
   for (const std::span<const Field> fields : {layer.fields, layer.zeroed})
     if (const auto found = std::ranges::find(fields, field, &Field::path); found != fields.end())
@@ -96,9 +97,8 @@ std::optional<Setting> EffectiveConfig::setting_from_flag(const TempoContainer& 
   return setting;
 }
 
-std::optional<Setting> EffectiveConfig::setting_from_literal_variables(const std::string* raw_value,
-                                                                       std::string_view field,
-                                                                       Position position) const {
+std::optional<Setting> EffectiveConfig::setting_with_pod_variables_expanded(
+    const std::string* raw_value, std::string_view field, Position position) const {
   if (raw_value == nullptr || raw_value->find('$') == std::string::npos) return std::nullopt;
   const Modules using_modules =
       sources_.containers.size() > 1 ? modules_using_field(field) : module::server;
@@ -119,7 +119,7 @@ std::optional<Setting> EffectiveConfig::setting_from_file(std::string_view field
     auto setting = setting_in_layer(*layer, field, sources_.containers);
     if (!setting) continue;
     if (setting->has_variable)
-      setting = setting_from_literal_variables(setting->as_written(), field, setting->position)
+      setting = setting_with_pod_variables_expanded(setting->as_written(), field, setting->position)
                     .value_or(*setting);
     // A value that only the chart supplied may be overridden by Helm values that were not read.
     if (setting->is_known() && !is_written_by_user(*layer, setting->position))
@@ -137,11 +137,12 @@ std::optional<Setting> EffectiveConfig::setting_from_tenant(const Tenant& block,
   const Field* tenant_field = block.field(field);
   auto setting = tenant_field != nullptr
                      ? setting_from_value(tenant_field->value, sources_.containers)
-                     : setting_from_placeholders(block.placeholders, field, sources_.containers);
+                     : unknown_setting_if_variable_covers_field(block.placeholders, field,
+                                                                sources_.containers);
   if (setting && setting->has_variable)
-    setting = setting_from_literal_variables(find_raw_string(block, field),
-                                             "overrides.defaults." + std::string(field),
-                                             setting->position)
+    setting = setting_with_pod_variables_expanded(find_raw_string(block, field),
+                                                  "overrides.defaults." + std::string(field),
+                                                  setting->position)
                   .value_or(*setting);
   if (!setting && is_one_of(field, block.unread_fields))
     setting = Setting{.missing = unreadable_value, .position = block.position};
@@ -160,8 +161,8 @@ Setting EffectiveConfig::setting_from_file_or_default(std::string_view field) co
   return setting;
 }
 
-Setting EffectiveConfig::value_in_process(const TempoContainer& process,
-                                          std::string_view field) const {
+Setting EffectiveConfig::setting_in_container(const TempoContainer& process,
+                                              std::string_view field) const {
   auto setting = setting_from_flag(process, field);
   return setting ? *std::move(setting) : setting_from_file_or_default(field);
 }
@@ -188,7 +189,7 @@ std::span<const TempoContainer> EffectiveConfig::processes() const {
 
 // A target that comes from a variable is treated as the single binary, so that no flag is missed.
 Modules EffectiveConfig::modules_of_process(const TempoContainer& process) const {
-  const Setting target = value_in_process(process, "target");
+  const Setting target = setting_in_container(process, "target");
   const std::string* name = target.as_written();
   if (name == nullptr || name->find('$') != std::string::npos) return modules_of("all", version());
   // This target of Tempo 2.10 runs the single binary of 3.0.
@@ -204,7 +205,7 @@ bool EffectiveConfig::runs(Modules modules) const {
 
 bool EffectiveConfig::is_single_binary() const {
   return std::ranges::all_of(processes(), [&](const TempoContainer& process) {
-    return value_in_process(process, "target").text == "all";
+    return setting_in_container(process, "target").text == "all";
   });
 }
 
@@ -219,7 +220,7 @@ Setting EffectiveConfig::multitenancy() const {
 
 bool EffectiveConfig::allows_flat_tenants() const {
   return std::ranges::all_of(processes(), [&](const TempoContainer& process) {
-    return value_in_process(process, "overrides.enable_legacy_overrides").is_on();
+    return setting_in_container(process, "overrides.enable_legacy_overrides").is_on();
   });
 }
 

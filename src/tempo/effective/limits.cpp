@@ -45,7 +45,7 @@ constexpr auto limit_fallbacks = std::to_array<LimitFallback>({
     {".processor.", "*"},
 });
 
-std::string expand_field_pattern(std::string_view pattern, std::string_view limit) {
+std::string substitute_limit_into_field_pattern(std::string_view pattern, std::string_view limit) {
   std::string field(pattern);
   if (field.ends_with('*')) field.replace(field.size() - 1, 1, limit);
   return field;
@@ -59,7 +59,7 @@ std::string find_fallback_field(std::string_view limit, const EffectiveConfig& c
     if (!VersionSet::since(row.since).contains(config.version())) break;
     const bool is_unused_compactor_field =
         row.field.starts_with("compactor") && config.runs(module::backend_worker);
-    std::string field = expand_field_pattern(row.field, limit);
+    std::string field = substitute_limit_into_field_pattern(row.field, limit);
     if (!is_unused_compactor_field && is_config_field(field, config.version())) return field;
   }
   return {};
@@ -68,7 +68,7 @@ std::string find_fallback_field(std::string_view limit, const EffectiveConfig& c
 // Returns whether Tempo treats a tenant's limit as not set, which includes a zero value. An
 // explicit `false` does count as set, because Tempo stores boolean limits as pointers. The
 // exception is the limit that ends in `client_server_prefix`.
-bool counts_as_missing(const Setting& setting, std::string_view limit) {
+bool does_tempo_treat_as_unset(const Setting& setting, std::string_view limit) {
   if (!setting.is_known()) return false;
   if (!setting.value || setting.origin == Setting::Origin::builtin) return true;
   return std::visit(
@@ -84,7 +84,7 @@ bool counts_as_missing(const Setting& setting, std::string_view limit) {
 
 }  // namespace
 
-Setting EffectiveConfig::config_value_as_limit(const std::string& field) const {
+Setting EffectiveConfig::tenant_limit_from_config_field(const std::string& field) const {
   // Tempo has default items for these lists of the metrics-generator, but the built-in table of
   // fields does not record them.
   constexpr std::array lists_with_defaults = {"histogram_buckets", "peer_attributes",
@@ -123,11 +123,12 @@ Setting EffectiveConfig::limit(const Tenant* block, std::string_view field) cons
       value("overrides.user_configurable_overrides.enabled").may_be_on())
     return {.missing = "users can set it through Tempo's API"};
   Setting setting = block == nullptr || ignores_tenant_overrides(field)
-                        ? config_value_as_limit(expand_field_pattern(defaults_field_pattern, field))
+                        ? tenant_limit_from_config_field(
+                              substitute_limit_into_field_pattern(defaults_field_pattern, field))
                         : setting_from_tenant(*block, field).value_or(Setting());
-  if (!counts_as_missing(setting, field)) return setting;
+  if (!does_tempo_treat_as_unset(setting, field)) return setting;
   const std::string fallback = find_fallback_field(field, *this);
-  return fallback.empty() ? setting : config_value_as_limit(fallback);
+  return fallback.empty() ? setting : tenant_limit_from_config_field(fallback);
 }
 
 }  // namespace tempo_admission::tempo

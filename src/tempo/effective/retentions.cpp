@@ -22,7 +22,7 @@ constexpr std::string_view compactor_retention = "compactor.compaction.block_ret
 constexpr std::string_view worker_retention = "backend_worker.compaction.block_retention";
 
 // Marks a value that is not a duration as unknown, so that it is not mistaken for 0.
-Setting require_duration(Setting setting) {
+Setting mark_unknown_if_not_duration(Setting setting) {
   if (setting.is_known() && setting.value && !std::holds_alternative<std::int64_t>(*setting.value))
     setting.missing = unreadable_value;
   return setting;
@@ -30,9 +30,11 @@ Setting require_duration(Setting setting) {
 
 // Returns the retention of a tenant's entry or of the defaults, or nullopt if it sets none. Since
 // Tempo 2.8, compaction_disabled stops deletion too. Source: tempodb/retention.go.
-std::optional<Setting> retention_of_block(std::optional<Setting> retention,
-                                          std::optional<Setting> disabled, Version version) {
-  if (retention && !retention->field.empty()) retention = require_duration(*std::move(retention));
+std::optional<Setting> retention_of_overrides_entry(std::optional<Setting> retention,
+                                                    std::optional<Setting> disabled,
+                                                    Version version) {
+  if (retention && !retention->field.empty())
+    retention = mark_unknown_if_not_duration(*std::move(retention));
   if (retention && retention->is_known() && retention->number == 0) retention.reset();
   if (!disabled || version < Version::v2_8) return retention;
   if (disabled->is_known() && !disabled->is_on()) return retention;
@@ -52,7 +54,7 @@ const TenantBlock* Retentions::find_tenant_block(std::string_view tenant) const 
   return found != blocks.end() && found->tenant == tenant ? &*found : nullptr;
 }
 
-const Setting& Retentions::retention_for_block(const TenantBlock* tenant_block) const {
+const Setting& Retentions::retention_for_tenant_entry(const TenantBlock* tenant_block) const {
   if (compactor_disabled.is_on()) return compactor_disabled;
   const TenantBlock* block = tenant_block != nullptr ? tenant_block : find_tenant_block("*");
   const auto& retention = (block != nullptr ? *block : defaults).retention;
@@ -70,9 +72,10 @@ bool EffectiveConfig::workers_apply_retention() const {
          setting_from_file("backend_worker.backend_scheduler_addr");
 }
 
-void EffectiveConfig::add_process_retention(Retentions& result) const {
+void EffectiveConfig::set_compactor_or_worker_retention(Retentions& result) const {
   const bool by_workers = workers_apply_retention();
-  result.of_process = require_duration(value(by_workers ? worker_retention : compactor_retention));
+  result.of_process =
+      mark_unknown_if_not_duration(value(by_workers ? worker_retention : compactor_retention));
   result.idle_module_retention =
       setting_from_file(by_workers ? compactor_retention : worker_retention);
   result.may_idle_module_run = sources_.containers.empty() && result.idle_module_retention &&
@@ -86,7 +89,7 @@ void EffectiveConfig::add_process_retention(Retentions& result) const {
 
 // Returns why the real overrides file at `path` may have more tenants than are known. Returns "" if
 // all of its tenants are known.
-std::string_view EffectiveConfig::explain_unknown_tenants(const Setting& path) const {
+std::string_view EffectiveConfig::explain_why_tenants_may_be_missing(const Setting& path) const {
   if (const auto reason = doubt_about(path.field); has_config() && !reason.empty()) return reason;
   if (sources_.overrides == nullptr) return "the tenants' overrides are in another file or object";
   if (sources_.overrides->hides_tenants) return "some tenants come from an environment variable";
@@ -100,7 +103,7 @@ void EffectiveConfig::add_tenant_retentions(Retentions& result) const {
   const bool is_mounted = sources_.overrides != nullptr && sources_.overrides_name.empty();
   const bool is_path_empty = path.is_known() && path.text.empty();
   if (is_path_empty && !is_mounted) return;
-  if (const std::string reason(explain_unknown_tenants(path)); !reason.empty())
+  if (const std::string reason(explain_why_tenants_may_be_missing(path)); !reason.empty())
     result.unknown_tenants = {.text = path.text + reason, .missing = reason};
   if (sources_.overrides == nullptr) return;
   result.blocks.reserve(sources_.overrides->tenants.size());
@@ -108,7 +111,7 @@ void EffectiveConfig::add_tenant_retentions(Retentions& result) const {
     result.blocks.push_back(
         {.tenant = tenant->name,
          .position = tenant->position,
-         .retention = retention_of_block(
+         .retention = retention_of_overrides_entry(
              setting_from_tenant(*tenant, "compaction.block_retention"),
              setting_from_tenant(*tenant, "compaction.compaction_disabled"), version())});
 }
@@ -116,7 +119,7 @@ void EffectiveConfig::add_tenant_retentions(Retentions& result) const {
 Retentions EffectiveConfig::retentions() const {
   Retentions result;
   add_tenant_retentions(result);
-  add_process_retention(result);
+  set_compactor_or_worker_retention(result);
   if (!has_config()) {
     const std::string reason(doubt_about(compactor_retention));
     result.defaults.retention = Setting{.text = "of the defaults", .missing = reason};
@@ -124,7 +127,7 @@ Retentions EffectiveConfig::retentions() const {
       result.of_process = {.text = "of the process", .missing = reason};
     return result;
   }
-  result.defaults.retention = retention_of_block(
+  result.defaults.retention = retention_of_overrides_entry(
       setting_from_file("overrides.defaults.compaction.block_retention"),
       setting_from_file("overrides.defaults.compaction.compaction_disabled"), version());
   return result;

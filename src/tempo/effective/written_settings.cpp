@@ -51,7 +51,7 @@ std::string text_of_value(const tempo::FieldValue& value) {
 // Returns a `Setting` for a value that is unknown because it contains variables. Its `text`
 // includes the containers' values of those variables, so that changing a variable changes the
 // setting.
-Setting setting_from_environment(std::string text, Position position, Containers containers) {
+Setting unknown_setting_with_variables(std::string text, Position position, Containers containers) {
   const bool has_references = text.find('$') != text.npos;
   std::string values;
   std::string wildcard_sources;
@@ -82,7 +82,7 @@ bool block_contains_field(std::string_view block, std::string_view field) {
 Setting setting_from_value(const FieldValue& value, Containers containers) {
   Setting setting{.position = value.position};
   if (value.has_placeholder)
-    setting = setting_from_environment(text_of_value(value), value.position, containers);
+    setting = unknown_setting_with_variables(text_of_value(value), value.position, containers);
   else if (const auto* number = std::get_if<std::int64_t>(&value.value))
     setting.number = std::max<std::int64_t>(*number, 0);
   else if (const auto* is_on = std::get_if<bool>(&value.value))
@@ -93,8 +93,9 @@ Setting setting_from_value(const FieldValue& value, Containers containers) {
   return setting;
 }
 
-std::optional<Setting> setting_from_placeholders(std::span<const Field> placeholders,
-                                                 std::string_view field, Containers containers) {
+std::optional<Setting> unknown_setting_if_variable_covers_field(std::span<const Field> placeholders,
+                                                                std::string_view field,
+                                                                Containers containers) {
   const Field* first = nullptr;
   std::string texts;
   for (const Field& block : placeholders) {
@@ -103,7 +104,7 @@ std::optional<Setting> setting_from_placeholders(std::span<const Field> placehol
     texts += text_of_value(block.value);
   }
   if (first == nullptr) return std::nullopt;
-  return setting_from_environment(std::move(texts), first->value.position, containers);
+  return unknown_setting_with_variables(std::move(texts), first->value.position, containers);
 }
 
 Setting setting_from_argument(std::string_view field, std::string_view text,

@@ -18,9 +18,8 @@ using Containers = std::span<const TempoContainer>;
 
 // If a ${VARIABLE} stands in place of the field or of an enclosing section, returns a `Setting`
 // whose value is unknown. Otherwise returns nullopt.
-[[nodiscard]] std::optional<Setting> setting_from_placeholders(std::span<const Field> placeholders,
-                                                               std::string_view field,
-                                                               Containers containers);
+[[nodiscard]] std::optional<Setting> unknown_setting_if_variable_covers_field(
+    std::span<const Field> placeholders, std::string_view field, Containers containers);
 
 // Returns the setting that a command-line flag gives `field`. `text` is the flag's value.
 [[nodiscard]] Setting setting_from_argument(std::string_view field, std::string_view text,

@@ -20,7 +20,7 @@ namespace tempo_admission::tempo {
 namespace {
 
 // Ignores case, '_' and '-', so that "rateLimitBytes" matches "rate_limit_bytes".
-bool has_same_letters(std::string_view a, std::string_view b) {
+bool equal_ignoring_case_and_separators(std::string_view a, std::string_view b) {
   const auto letters = std::views::filter([](char c) { return c != '_' && c != '-'; }) |
                        std::views::transform([](char c) { return to_lower(c); });
   return a.size() <= 2 * b.size() && std::ranges::equal(a | letters, b | letters);
@@ -45,7 +45,7 @@ bool is_about_new_name(std::string_view code) {
 }
 
 bool is_near_miss(std::string_view name, std::string_view known_name) {
-  return has_same_letters(name, known_name) ||
+  return equal_ignoring_case_and_separators(name, known_name) ||
          (is_one_slip(name, known_name) && !contrast_hint(name, known_name));
 }
 

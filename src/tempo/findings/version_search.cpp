@@ -27,7 +27,7 @@ struct VersionSearch {
 
   // Returns whether no version checked so far can run the file, and the version with this `result`
   // comes closer to running it.
-  [[nodiscard]] bool is_better_fit(const FileResult& result) const {
+  [[nodiscard]] bool fits_better_than_checked_versions(const FileResult& result) const {
     if (may_run || !result.tempo_runs) return false;
     return *result.tempo_runs || (result.is_complete && misfit_of(result) < least_misfit);
   }
@@ -54,7 +54,7 @@ struct VersionSearch {
 
   // Drops the pending versions that need no check. Returns how thoroughly to check the newest
   // remaining version, or nullopt if none remains.
-  std::optional<Depth> next_depth(bool is_complete) {
+  std::optional<Depth> choose_next_version_check(bool is_complete) {
     for (; !pending.empty(); pending.pop_back()) {
       if (pending.back() >= oldest_listed) return Depth::findings;
       const bool may_fit_better =
@@ -80,11 +80,12 @@ void search_versions(Version newest, const std::vector<Version>& others, FileRes
   search.may_run = result.tempo_runs != false;
   search.least_misfit = misfit_of(result);
   std::optional<AnyVersion> findings;  // created once two results differ
-  while (const auto depth = search.next_depth(result.is_complete)) {
+  while (const auto depth = search.choose_next_version_check(result.is_complete)) {
     const Version version = search.pending.back();
     FileResult& older = read(version, *depth);
     const auto equivalent_versions = search.record_result(version, older);
-    if (version < search.oldest_listed && !search.is_better_fit(older)) continue;
+    if (version < search.oldest_listed && !search.fits_better_than_checked_versions(older))
+      continue;
     search.least_misfit = std::min(search.least_misfit, misfit_of(older));
     search.may_run |= older.tempo_runs != false;
     if (!findings) findings.emplace(like_newest, result);

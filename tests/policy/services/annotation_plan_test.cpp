@@ -75,7 +75,7 @@ TEST(AnnotationPlan, LeavesOutATemplateThatCannotBeFilledIn) {
   const Planned planned(R"(annotations: {owner: '{{ label "team" }}'})", Json::object());
   EXPECT_THAT(planned.plan->additions(), IsEmpty());
   ASSERT_THAT(planned.plan->deviations(), SizeIs(1));
-  EXPECT_FALSE(planned.plan->deviations().front().wanted.has_value());
+  EXPECT_FALSE(planned.plan->deviations().front().desired_value.has_value());
 }
 
 TEST(AnnotationPlan, HoldsBackThePatchOfARuleThatOnlyAudits) {

@@ -109,7 +109,7 @@ Html findings_table(const Html& rows) {
                     rows);
 }
 
-Html restart_section(const CheckReport& report) {
+Html startup_errors_section(const CheckReport& report) {
   Html rows;
   for (const CheckResult& result : report.results)
     for (const ReportedFinding& reported : result.findings)
@@ -146,27 +146,27 @@ Html row_with_reason(const std::string& location, const std::string& reason,
   return {"tr", Html("td", location) + Html("td", Html(reason) + hint_as_html(hint))};
 }
 
-Html reasons_table(const Html& rows) {
+Html location_and_reason_table(const Html& rows) {
   return rows.empty() ? Html()
                       : html_table("table class=findings", std::array{"where", "why"}, rows);
 }
 
-Html not_judged_section(const CheckReport& report) {
+Html unchecked_inputs_section(const CheckReport& report) {
   Html rows;
   for (const NotJudgedObject& object : report.not_judged)
     rows += row_with_reason(place_of(object), why_not_judged(object), object.hint);
-  return titled_section("section id=unchecked", "Not checked", reasons_table(rows));
+  return titled_section("section id=unchecked", "Not checked", location_and_reason_table(rows));
 }
 
 // A Service without a hint is omitted, because there is nothing for the user to do.
-Html unselected_section(const CheckReport& report) {
+Html unselected_services_section(const CheckReport& report) {
   Html rows;
   for (const check::UnselectedService& service : report.unselected)
     if (!service.hint.empty())
       rows += row_with_reason(service.namespace_name + '/' + service.name, service.reason,
                               service.hint);
   return titled_section("section id=unselected", "Services that the rules leave out",
-                        reasons_table(rows));
+                        location_and_reason_table(rows));
 }
 
 // Lists the annotations that the Service would get. They are in `service.patch` if the rule's mode
@@ -190,7 +190,7 @@ std::size_t count_services_lacking_annotations(const CheckReport& report) {
 }
 
 // `patched_count` is the number of Services that enforcing would patch.
-Html services_section(const CheckReport& report, std::size_t patched_count) {
+Html unannotated_services_section(const CheckReport& report, std::size_t patched_count) {
   // Service names, keyed by namespace and missing annotations.
   std::map<std::pair<std::string, std::string>, std::vector<std::string>> groups;
   for (const CheckResult& result : report.results)
@@ -214,11 +214,11 @@ Html namespaces_section(const ClusterReport& report) {
   for (const auto& [name, row] : report.scan.namespaces)
     if (!why_not_ready(row).empty()) not_ready.insert(name);
   return titled_section("section id=namespaces", "Namespaces",
-                        plain_table(readiness_table(report, TenantDisplay::counted), not_ready));
+                        plain_table(readiness_table(report, TenantListStyle::counted), not_ready));
 }
 
 Html policy_section(const ClusterReport& report) {
-  Html content = plain_table(reach_table(report));
+  Html content = plain_table(rule_matches_table(report));
   if (report.has_custom_exceptions)
     content += Html("details", Html("summary", counted(report.exceptions.size(), "exception")) +
                                    plain_table(exceptions_table(report)));
@@ -227,19 +227,19 @@ Html policy_section(const ClusterReport& report) {
 
 // Returns the sections about errors that stop Tempo and about tenants that violate the policy.
 // `introduction` may be empty.
-Html urgent_sections(const CheckReport& report, const TenantSections& tenants,
-                     const std::string& introduction = {}) {
-  if (tenants.violators.empty()) return restart_section(report);
-  return restart_section(report) +
+Html startup_error_and_violation_sections(const CheckReport& report, const TenantSections& tenants,
+                                          const std::string& introduction = {}) {
+  if (tenants.violators.empty()) return startup_errors_section(report);
+  return startup_errors_section(report) +
          titled_section(
              "section id=violations", "Tenants that violate the policy",
              (introduction.empty() ? Html() : Html("p", introduction)) + tenants.violators);
 }
 
-Html closing_sections(const CheckReport& report, const Summary& summary,
-                      const TenantSections& tenants) {
-  return unselected_section(report) + findings_section(report, summary) +
-         not_judged_section(report) +
+Html remaining_findings_and_limits_sections(const CheckReport& report, const Summary& summary,
+                                            const TenantSections& tenants) {
+  return unselected_services_section(report) + findings_section(report, summary) +
+         unchecked_inputs_section(report) +
          titled_section(
              "section id=limits",
              tenants.violators.empty() ? "Limits of each tenant" : "Limits of the other tenants",
@@ -248,11 +248,12 @@ Html closing_sections(const CheckReport& report, const Summary& summary,
 
 // Returns `details` together with the section about refused writes. A short section comes first. A
 // long one comes last, so that on a phone it does not push the tenants several screens down.
-Html add_recent_writes_section(const Html& details, const RecentWrites& writes) {
+Html add_refused_writes_section(const Html& details, const RecentRefusedWrites& writes) {
   constexpr std::size_t max_rows_above_tenants = 3;
-  const Table rows = recent_writes_table(writes);
-  const Html section = titled_section("section id=writes", "Recent writes",
-                                      Html("p", recent_writes_caption(writes)) + plain_table(rows));
+  const Table rows = refused_writes_table(writes);
+  const Html section =
+      titled_section("section id=writes", "Recent writes",
+                     Html("p", refused_writes_caption(writes)) + plain_table(rows));
   const bool is_long = rows.size() - 1 > max_rows_above_tenants;
   return is_long ? details + section : section + details;
 }
@@ -285,9 +286,10 @@ class HtmlWriter : public ReportWriter {
     return build_html_page(
         report_title, scope,
         verdict_panel(verdict()) + failures_section(messages) +
-            urgent_sections(merged_report_, tenants) +
-            services_section(merged_report_, count_services_lacking_annotations(merged_report_)) +
-            closing_sections(merged_report_, summary_, tenants));
+            startup_error_and_violation_sections(merged_report_, tenants) +
+            unannotated_services_section(merged_report_,
+                                         count_services_lacking_annotations(merged_report_)) +
+            remaining_findings_and_limits_sections(merged_report_, summary_, tenants));
   }
 
  private:
@@ -325,22 +327,24 @@ class HtmlWriter : public ReportWriter {
 }  // namespace
 
 std::string scan_as_html(const ClusterReport& report, const ScanCommand& command) {
-  const check::StoredReport& scan = report.scan;
+  const check::ScanResults& scan = report.scan;
   const Summary summary = summarize(scan.report);
   std::size_t patched_count = 0;
   for (const auto& [name, row] : scan.namespaces) patched_count += row.patched.size();
-  const TenantSections tenants =
-      tenant_sections(scan.report, report.limits,
-                      enforces_everything(report) ? "edits are refused" : "edits would be refused");
+  const TenantSections tenants = tenant_sections(
+      scan.report, report.limits,
+      webhook_enforces_all_rules(report) ? "edits are refused" : "edits would be refused");
   Html content = verdict_panel(verdict_of(report));
   content += Html("p id=status", joined(status_lines(report, command), " "));
   content += failures_section(scan.failures);
-  content += urgent_sections(scan.report, tenants, explain_blocked_edits(scan));
-  content += namespaces_section(report);
-  const Html details = policy_section(report) + services_section(scan.report, patched_count) +
-                       closing_sections(scan.report, summary, tenants);
   content +=
-      report.recent_writes ? add_recent_writes_section(details, *report.recent_writes) : details;
+      startup_error_and_violation_sections(scan.report, tenants, explain_blocked_edits(scan));
+  content += namespaces_section(report);
+  const Html details = policy_section(report) +
+                       unannotated_services_section(scan.report, patched_count) +
+                       remaining_findings_and_limits_sections(scan.report, summary, tenants);
+  content +=
+      report.recent_writes ? add_refused_writes_section(details, *report.recent_writes) : details;
   return build_html_page(report_title, describe_scan_scope(report, command), content);
 }
 

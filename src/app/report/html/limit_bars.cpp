@@ -13,16 +13,16 @@
 namespace tempo_admission::app {
 namespace {
 
-using check::BoundedLimit;
 using check::BoundedTable;
-using check::BoundedTenant;
-using RangeStatus = BoundedLimit::RangeStatus;
+using check::LimitWithPolicyBounds;
+using check::TenantLimitsRow;
+using RangeStatus = LimitWithPolicyBounds::RangeStatus;
 
 // report.css draws the mark for the policy's maximum at this fraction of the bar's full width.
 constexpr double cap_mark_position = 0.6;
 
 // The text repeats the meaning of the bar's colour, for printouts and for colour-blind readers.
-std::string bounds_text(const BoundedLimit& limit) {
+std::string describe_policy_bounds(const LimitWithPolicyBounds& limit) {
   const auto& [min, max] = limit.bounds;
   if (limit.range_status() == RangeStatus::above_max) return "above the cap of " + max->text;
   if (limit.range_status() == RangeStatus::below_min) return "below the minimum of " + min->text;
@@ -31,7 +31,7 @@ std::string bounds_text(const BoundedLimit& limit) {
   return min ? "minimum " + min->text : "";
 }
 
-Html render_bar(const BoundedLimit& limit, double largest_in_column) {
+Html render_bar(const LimitWithPolicyBounds& limit, double largest_in_column) {
   if (!limit.number) return {};
   const auto& cap = limit.bounds.max;
   if (cap && cap->number > 0)
@@ -40,9 +40,9 @@ Html render_bar(const BoundedLimit& limit, double largest_in_column) {
   return {"span class=bar", Html::bar_fill(*limit.number / largest_in_column)};
 }
 
-Html value_with_bar(const BoundedLimit& limit, double largest_in_column) {
+Html value_with_bar(const LimitWithPolicyBounds& limit, double largest_in_column) {
   Html content = Html(limit.text) + render_bar(limit, largest_in_column);
-  if (const std::string bounds = bounds_text(limit); !bounds.empty())
+  if (const std::string bounds = describe_policy_bounds(limit); !bounds.empty())
     content += Html("small", bounds);
   if (limit.range_status() != RangeStatus::within) return {"div class=bad", content};
   return limit.number ? Html("div", content) : Html("div class=quiet", content);
@@ -50,26 +50,26 @@ Html value_with_bar(const BoundedLimit& limit, double largest_in_column) {
 
 }  // namespace
 
-bool violates_a_bound(const BoundedTenant& tenant) {
-  return std::ranges::any_of(tenant.limits, [](const BoundedLimit& limit) {
+bool has_limit_outside_policy_bounds(const TenantLimitsRow& tenant) {
+  return std::ranges::any_of(tenant.limits, [](const LimitWithPolicyBounds& limit) {
     return limit.range_status() != RangeStatus::within;
   });
 }
 
-bool has_known_limit(const BoundedTenant& tenant) {
-  return std::ranges::any_of(tenant.limits,
-                             [](const BoundedLimit& limit) { return limit.number.has_value(); });
+bool has_known_limit(const TenantLimitsRow& tenant) {
+  return std::ranges::any_of(
+      tenant.limits, [](const LimitWithPolicyBounds& limit) { return limit.number.has_value(); });
 }
 
 LimitBars::LimitBars(const BoundedTable& table)
     : table_(table), column_maxima_(table.fields.size(), 1) {
-  for (const BoundedTenant& tenant : table.tenants)
+  for (const TenantLimitsRow& tenant : table.tenants)
     for (std::size_t column = 0; column < column_maxima_.size(); ++column)
       if (const auto number = tenant.limits[column].number; number && std::isfinite(*number))
         column_maxima_[column] = std::max(column_maxima_[column], *number);
 }
 
-Html LimitBars::render_tenant(const BoundedTenant& tenant) const {
+Html LimitBars::render_tenant(const TenantLimitsRow& tenant) const {
   Html bars;
   for (std::size_t column = 0; column < column_maxima_.size(); ++column)
     bars += Html("div", Html("small", column_title(column)) +
@@ -77,12 +77,12 @@ Html LimitBars::render_tenant(const BoundedTenant& tenant) const {
   return {"div class=bars", bars};
 }
 
-Html LimitBars::render_table(const std::vector<const BoundedTenant*>& tenants) const {
+Html LimitBars::render_table(const std::vector<const TenantLimitsRow*>& tenants) const {
   std::vector<std::string> headings{"tenant"};
   for (std::size_t column = 0; column < column_maxima_.size(); ++column)
     headings.push_back(column_title(column));
   Html rows;
-  for (const BoundedTenant* tenant : tenants) {
+  for (const TenantLimitsRow* tenant : tenants) {
     Html cells("th scope=row", tenant->name == "*" ? "* (all others)" : tenant->name);
     for (std::size_t column = 0; column < column_maxima_.size(); ++column)
       cells += Html::labelled_cell(column_title(column),
@@ -96,7 +96,7 @@ std::string LimitBars::column_title(std::size_t column) const {
   const std::string& path = table_.fields[column];
   const bool is_per_distributor =
       table_.is_rate_per_distributor && path == "ingestion.rate_limit_bytes";
-  return check::title_of_field(path) + (is_per_distributor ? " per distributor" : "");
+  return check::column_title_for_field(path) + (is_per_distributor ? " per distributor" : "");
 }
 
 }  // namespace tempo_admission::app

@@ -14,8 +14,8 @@ inline constexpr const char* bar_legend =
     "Bars show settings, not usage. The mark on a bar is the cap. A grey bar has no cap, and only "
     "compares the tenants.";
 
-[[nodiscard]] bool violates_a_bound(const check::BoundedTenant& tenant);
-[[nodiscard]] bool has_known_limit(const check::BoundedTenant& tenant);
+[[nodiscard]] bool has_limit_outside_policy_bounds(const check::TenantLimitsRow& tenant);
+[[nodiscard]] bool has_known_limit(const check::TenantLimitsRow& tenant);
 
 // Draws the bars for one installation. Bars for the same limit use the same scale, unless the
 // policy sets a maximum, which then determines the scale. The table must outlive this object.
@@ -24,8 +24,8 @@ class LimitBars {
   explicit LimitBars(const check::BoundedTable& table);
 
   // Each bar has its own title, so that the bars can wrap on a phone.
-  [[nodiscard]] Html render_tenant(const check::BoundedTenant& tenant) const;
-  [[nodiscard]] Html render_table(const std::vector<const check::BoundedTenant*>& tenants) const;
+  [[nodiscard]] Html render_tenant(const check::TenantLimitsRow& tenant) const;
+  [[nodiscard]] Html render_table(const std::vector<const check::TenantLimitsRow*>& tenants) const;
 
  private:
   [[nodiscard]] std::string column_title(std::size_t column) const;

@@ -26,7 +26,7 @@ namespace {
 constexpr std::size_t max_unfolded_violators = 20;
 constexpr std::size_t max_unfolded_others = 12;
 
-struct Violator {
+struct ViolatingTenant {
   bool is_blocked = false;
   bool is_audited = false;
   Html errors;
@@ -39,7 +39,7 @@ struct Violator {
                              Html("small", location + " [" + error.code + ']'));
   }
 };
-using Violators = std::map<std::string, Violator>;  // by tenant
+using ViolatingTenants = std::map<std::string, ViolatingTenant>;  // by tenant
 
 std::string redacted_tenant_name(const Diagnostic& diagnostic) {
   std::string name(policy::shown_tenant(diagnostic));
@@ -50,26 +50,27 @@ std::string redacted_tenant_name(const Diagnostic& diagnostic) {
 
 // Adds the tenants in `result` that violate the policy. The list of findings may be truncated, so
 // this also looks at `blocked_edits` and `audited_edits`, which can contain further tenants.
-void add_violators(const CheckResult& result, Violators& violators) {
+void add_violating_tenants(const CheckResult& result, ViolatingTenants& violators) {
   for (const ReportedFinding& reported : result.findings)
     if (const Diagnostic& error = reported.finding.what; is_violation_by_tenant(error))
       violators[redacted_tenant_name(error)].add_error(error, hint_of(reported.finding),
                                                        place_of(result, reported));
-  const auto mark = [&](const std::vector<check::BlockedEdit>& edits, bool Violator::* state) {
+  const auto mark = [&](const std::vector<check::BlockedEdit>& edits,
+                        bool ViolatingTenant::* state) {
     for (const auto& [tenant, error] : edits) {
       if (!is_violation_by_tenant(error)) continue;
-      Violator& violator = violators[redacted_tenant_name(error)];
+      ViolatingTenant& violator = violators[redacted_tenant_name(error)];
       violator.*state = true;
       if (!violator.error_keys.contains({error.code, error.path}))
         violator.add_error(error, hint_with_reasons(error), result.file);
     }
   };
-  mark(result.blocked_edits, &Violator::is_blocked);
-  mark(result.audited_edits, &Violator::is_audited);
+  mark(result.blocked_edits, &ViolatingTenant::is_blocked);
+  mark(result.audited_edits, &ViolatingTenant::is_audited);
 }
 
-Html violator_article(const std::string& tenant, const Violator& violator,
-                      const char* refusal_badge) {
+Html render_violating_tenant(const std::string& tenant, const ViolatingTenant& violator,
+                             const char* refusal_badge) {
   Html heading("tenant " + tenant + ' ');
   if (violator.is_blocked || violator.is_audited)
     heading += Html("span class=badge", violator.is_blocked ? refusal_badge : "audited");
@@ -93,25 +94,25 @@ std::string installation_title(const check::BoundedTable& table, const CheckRepo
   return title + (is_cluster_scan ? " in " + table.namespace_name : " at " + table.place.text());
 }
 
-class SectionBuilder {
+class TenantSectionsBuilder {
  public:
-  explicit SectionBuilder(const char* refusal_badge) : refusal_badge_(refusal_badge) {}
+  explicit TenantSectionsBuilder(const char* refusal_badge) : refusal_badge_(refusal_badge) {}
 
-  void add_violators(const Html& heading, const Violators& violators) {
+  void add_violating_tenants(const Html& heading, const ViolatingTenants& violators) {
     Html unfolded;
     Html folded_rest;
     for (const auto& [tenant, violator] : violators)
       (++violator_count_ <= max_unfolded_violators ? unfolded : folded_rest) +=
-          violator_article(tenant, violator, refusal_badge_);
+          render_violating_tenant(tenant, violator, refusal_badge_);
     if (!unfolded.empty()) unfolded_violators_ += heading + unfolded;
     if (!folded_rest.empty()) folded_violators_ += heading + folded_rest;
   }
 
   void add_installation(const std::string& title, const check::BoundedTable& table,
-                        Violators violators) {
+                        ViolatingTenants violators) {
     const LimitBars bars(table);
-    std::vector<const check::BoundedTenant*> others;
-    for (const check::BoundedTenant& tenant : table.tenants) {
+    std::vector<const check::TenantLimitsRow*> others;
+    for (const check::TenantLimitsRow& tenant : table.tenants) {
       if (!has_known_limit(tenant)) continue;
       has_bars_ = true;
       if (const auto violator = violators.find(tenant.name); violator != violators.end())
@@ -120,13 +121,13 @@ class SectionBuilder {
         others.push_back(&tenant);
     }
     const Html heading = Html("h3", title) + render_notes(table);
-    add_violators(heading, violators);
-    std::ranges::stable_sort(others, {}, [](const check::BoundedTenant* tenant) {
-      return std::tuple(!violates_a_bound(*tenant), tenant->name == "*");
+    add_violating_tenants(heading, violators);
+    std::ranges::stable_sort(others, {}, [](const check::TenantLimitsRow* tenant) {
+      return std::tuple(!has_limit_outside_policy_bounds(*tenant), tenant->name == "*");
     });
     other_tenant_count_ += others.size();
-    for (const check::BoundedTenant* tenant : others)
-      others_out_of_bounds_count_ += violates_a_bound(*tenant);
+    for (const check::TenantLimitsRow* tenant : others)
+      others_out_of_bounds_count_ += has_limit_outside_policy_bounds(*tenant);
     if (!others.empty())
       tables_ += heading + bars.render_table(others);
     else if (violators.empty())
@@ -174,21 +175,22 @@ bool is_violation_by_tenant(const Diagnostic& diagnostic) {
 TenantSections tenant_sections(const CheckReport& report,
                                const std::vector<check::BoundedTable>& tables,
                                const char* refusal_badge) {
-  std::map<std::string, Violators> by_installation;  // keyed by the installation's location
+  std::map<std::string, ViolatingTenants> by_installation;  // keyed by the installation's location
   // The violators outside any known installation, keyed by the title of their object.
-  std::map<std::string, Violators> by_object;
+  std::map<std::string, ViolatingTenants> by_object;
   for (const check::BoundedTable& table : tables) by_installation.try_emplace(table.place.text());
   for (const CheckResult& result : report.results) {
     const auto installation = by_installation.find(result.installation);
-    add_violators(result, installation != by_installation.end() ? installation->second
-                                                                : by_object[title_of(result)]);
+    add_violating_tenants(result, installation != by_installation.end()
+                                      ? installation->second
+                                      : by_object[title_of(result)]);
   }
-  SectionBuilder builder(refusal_badge);
+  TenantSectionsBuilder builder(refusal_badge);
   for (const check::BoundedTable& table : tables)
     builder.add_installation(installation_title(table, report), table,
                              std::exchange(by_installation[table.place.text()], {}));
   for (const auto& [title, violators] : by_object)
-    builder.add_violators(Html("h3", title), violators);
+    builder.add_violating_tenants(Html("h3", title), violators);
   return builder.finish();
 }
 

@@ -42,7 +42,7 @@ std::string path_in_defaults_section(std::string_view field) {
 }
 
 // Turns a limit on tenants' entries into a limit on the same field of overrides.defaults.
-Limit convert_to_defaults_limit(Limit limit) {
+Limit retarget_limit_to_defaults_section(Limit limit) {
   // Only `max` and lists of values apply to defaults. The other constraints are meant only for
   // entries. For example, `forbidden: true` often means "leave this field to the defaults".
   for (const Demand& demand : limit_demands)
@@ -54,7 +54,7 @@ Limit convert_to_defaults_limit(Limit limit) {
 
 // Wraps the setting as a tenant's entry with just one field, `limit.path`, so that check_limits()
 // can check it. An unknown value is stored like a ${VARIABLE}, in the entry's `placeholders`.
-tempo::Tenant wrap_setting_as_entry(const tempo::Setting& setting, const Limit& limit) {
+tempo::Tenant wrap_setting_as_tenant_entry(const tempo::Setting& setting, const Limit& limit) {
   tempo::FieldValue value{
       .value = setting.value.value_or(setting.text),
       .has_placeholder = !setting.is_known(),
@@ -106,7 +106,7 @@ EffectiveLimits::EffectiveLimits(const ReadConfig& config, Variables variables, 
     : config_(config), variables_(variables), settings_(config.effective(setup.containers)) {}
 
 // Returns whether the default of this field needs no check.
-bool EffectiveLimits::is_default_harmless(std::string_view field) const {
+bool EffectiveLimits::can_skip_check_of_default(std::string_view field) const {
   const auto defaults_to_zero_or_empty = [&](std::string_view path) {
     return is_zero_or_empty(settings_.value(path_in_defaults_section(path)));
   };
@@ -127,29 +127,28 @@ bool EffectiveLimits::is_default_harmless(std::string_view field) const {
 }
 
 // Checks the value that a tenant without an entry gets. A flag wins over tempo.yaml.
-std::optional<LimitViolation> EffectiveLimits::check_default(const Limit& limit,
-                                                             Effort& effort) const {
+std::optional<LimitViolation> EffectiveLimits::check_tenant_default(const Limit& limit,
+                                                                    Effort& effort) const {
   if (!limit.versions.contains(settings_.version())) return std::nullopt;
   // The budget is charged in advance with the estimated CPU cost of looking up the settings.
   constexpr std::uint64_t lookup_instructions = 400'000;
   if (!effort.spend(steps_of(lookup_instructions), "checking the limits")) return std::nullopt;
-  if (is_default_harmless(limit.path)) return std::nullopt;
-  const Limit defaults_limit = convert_to_defaults_limit(limit);
+  if (can_skip_check_of_default(limit.path)) return std::nullopt;
+  const Limit defaults_limit = retarget_limit_to_defaults_section(limit);
   const bool is_set_by_flag = !settings_.flag_settings_for(defaults_limit.path).empty();
   return is_set_by_flag ? check_flags(defaults_limit, effort)
-                        : check_default_in_file(defaults_limit, limit.path, effort);
+                        : check_tenant_default_in_tempo_yaml(defaults_limit, limit.path, effort);
 }
 
 // Checks a default that no flag sets. `field` is its path in an entry, and `limit.path` is the same
 // path below overrides.defaults.
-std::optional<LimitViolation> EffectiveLimits::check_default_in_file(const Limit& limit,
-                                                                     std::string_view field,
-                                                                     Effort& effort) const {
+std::optional<LimitViolation> EffectiveLimits::check_tenant_default_in_tempo_yaml(
+    const Limit& limit, std::string_view field, Effort& effort) const {
   const tempo::Setting setting = settings_.value(limit.path);
   // Wrap the value as a tenant's entry. part_under() takes it from tempo.yaml, or else from Tempo's
   // built-in default. But only `setting` has the value of a ${VARIABLE} that was resolved from the
   // pod's `env`.
-  tempo::Tenant entry = setting.is_from_literal ? wrap_setting_as_entry(setting, limit)
+  tempo::Tenant entry = setting.is_from_literal ? wrap_setting_as_tenant_entry(setting, limit)
                                                 : part_under(limit, config_, variables_);
   // Allow messages to show list values. The parser marks all lists in tempo.yaml as secret, because
   // some hold credentials, but the lists among the tenants' defaults do not.
@@ -174,7 +173,8 @@ std::optional<LimitViolation> EffectiveLimits::check_default_in_file(const Limit
 std::optional<LimitViolation> EffectiveLimits::check_flags(const Limit& limit,
                                                            Effort& effort) const {
   for (const tempo::Setting& flag : settings_.flag_settings_for(limit.path)) {
-    auto violation = find_first_violation(limit, wrap_setting_as_entry(flag, limit), flag, effort);
+    auto violation =
+        find_first_violation(limit, wrap_setting_as_tenant_entry(flag, limit), flag, effort);
     if (!violation) continue;
     const BrokenLimit broken = describe_limit_briefly(limit);
     violation->path = '-' + std::string(flag.flag);

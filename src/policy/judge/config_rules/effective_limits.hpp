@@ -32,8 +32,8 @@ class EffectiveLimits {
   // Checks Tempo's default for the field that the policy's `limit` constrains. The limit must apply
   // to all tenants, and have a maximum or a list of allowed values. Returns nullopt if the default
   // meets the limit, or if the CPU budget `effort` runs out.
-  [[nodiscard]] std::optional<LimitViolation> check_default(const Limit& limit,
-                                                            Effort& effort) const;
+  [[nodiscard]] std::optional<LimitViolation> check_tenant_default(const Limit& limit,
+                                                                   Effort& effort) const;
   // Checks the command-line flags that set the field which the policy's `limit` constrains. Returns
   // nullopt if they meet the limit, or if the CPU budget `effort` runs out.
   [[nodiscard]] std::optional<LimitViolation> check_flags(const Limit& limit, Effort& effort) const;
@@ -48,11 +48,10 @@ class EffectiveLimits {
 
  private:
   // Returns whether the field's default needs no check, as when its feature is turned off.
-  [[nodiscard]] bool is_default_harmless(std::string_view field) const;
-  // Does the work of check_default() if no flag sets the default.
-  [[nodiscard]] std::optional<LimitViolation> check_default_in_file(const Limit& limit,
-                                                                    std::string_view field,
-                                                                    Effort& effort) const;
+  [[nodiscard]] bool can_skip_check_of_default(std::string_view field) const;
+  // Does the work of check_tenant_default() if no flag sets the default.
+  [[nodiscard]] std::optional<LimitViolation> check_tenant_default_in_tempo_yaml(
+      const Limit& limit, std::string_view field, Effort& effort) const;
 
   const ReadConfig& config_;
   Variables variables_;

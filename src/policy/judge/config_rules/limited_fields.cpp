@@ -26,7 +26,7 @@ namespace {
 
 // Returns whether the policy's limit is about the presence of a field rather than its value. Only
 // the file counts for such a limit, and Tempo's built-in defaults do not.
-bool limits_presence_of_field(const Limit& limit) {
+bool requires_or_forbids_field(const Limit& limit) {
   return limit.is_section || limit.required || limit.forbidden;
 }
 
@@ -91,7 +91,7 @@ tempo::Tenant part_under(const Limit& limit, const ReadConfig& config, Variables
     if (limit.is_section && is_at_or_below(placeholder.path, limit.path))
       placeholder.path = limit.path;
   const bool is_omitted = part.fields.empty() && part.placeholders.empty();
-  if (is_omitted && !limits_presence_of_field(limit))
+  if (is_omitted && !requires_or_forbids_field(limit))
     if (auto field = implied_field(config.contents, limit.path))
       part.fields.push_back(*std::move(field));
   return part;

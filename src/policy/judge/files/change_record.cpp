@@ -72,7 +72,7 @@ std::optional<ChangeRecord> parse_change_record(const kube::Object& object,
       .shortens_nothing = parts[5] == "keeps"};
 }
 
-std::string digest_of_writer(std::string_view username) {
+std::string digest_of_username(std::string_view username) {
   constexpr std::size_t digits = 32;
   return username.empty() ? "" : crypto::sha256_hex(username).substr(0, digits);
 }
@@ -112,7 +112,7 @@ ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
   const kube::AdmissionRequest& request = review.request;
   current_neighbour_digest_ = digest_of_neighbour(review.neighbour);
   this_write_ = {.time = review.now.value(),
-                 .writer = digest_of_writer(request.username),
+                 .writer = digest_of_username(request.username),
                  .before = request.old_object.present() ? digest_of_files(request.old_object) : "",
                  .after = digest_of_files(request.object),
                  .neighbour_digest = current_neighbour_digest_};
@@ -129,7 +129,7 @@ ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
 // Call this only for an undo. Returns whether the ConfigMap with Tempo's other file has provably
 // shortened no retention since the undone change. Only then does the undo restore the old
 // retentions.
-bool ChangeHistory::neighbour_has_shortened_nothing() const {
+bool ChangeHistory::is_retention_kept_by_neighbour() const {
   if (current_neighbour_digest_ == unread_neighbour || !reverted_change_) return false;
   const ChangeRecord& our_change = *reverted_change_;
   const std::string& old_neighbour_digest = our_change.neighbour_digest;
@@ -185,7 +185,7 @@ std::optional<kube::PatchOp> ChangeHistory::patch() const {
 
 // Returns whether `claimed`, the record in the request's annotation, is truthful. The mutating
 // phase wrote it a moment ago, so small differences from the recomputed `this_write_` are allowed.
-bool ChangeHistory::describes_this_write(const ChangeRecord& claimed) const {
+bool ChangeHistory::is_claimed_record_truthful(const ChangeRecord& claimed) const {
   if (!changes_files() || claimed.before != this_write_.before) return false;
   if (std::chrono::abs(claimed.time - this_write_.time) > max_clock_difference) return false;
   // A record may omit the user, because that gains nothing: an undo may break a limit of the policy
@@ -210,7 +210,7 @@ std::optional<Diagnostic> ChangeHistory::check() const {
   const bool is_record_unchanged =
       !changes_files() && change_record_annotation_value(request.object) ==
                               change_record_annotation_value(request.old_object);
-  if (!claimed || is_record_unchanged || describes_this_write(*claimed)) return std::nullopt;
+  if (!claimed || is_record_unchanged || is_claimed_record_truthful(*claimed)) return std::nullopt;
   // Allow restoring a ConfigMap from a backup, whose annotation describes an unrelated change. That
   // is harmless once the change is too old to undo. But refuse a backdated record of the current
   // change: an undo of Tempo's other ConfigMap would take this change for an old one, and ignore

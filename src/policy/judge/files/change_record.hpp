@@ -50,7 +50,7 @@ class ChangeHistory {
   }
   // Call this only for an undo. Returns whether it is certain that the neighbour, the ConfigMap
   // with Tempo's other file, has shortened no retention since the undone change.
-  [[nodiscard]] bool neighbour_has_shortened_nothing() const;
+  [[nodiscard]] bool is_retention_kept_by_neighbour() const;
   // Notes in the record of this write that it shortens no retention. The caller must have verified
   // that.
   void record_no_retention_shortened() { this_write_.shortens_nothing = true; }
@@ -67,7 +67,7 @@ class ChangeHistory {
   [[nodiscard]] bool changes_files() const {
     return !this_write_.before.empty() && this_write_.before != this_write_.after;
   }
-  [[nodiscard]] bool describes_this_write(const ChangeRecord& claimed) const;
+  [[nodiscard]] bool is_claimed_record_truthful(const ChangeRecord& claimed) const;
 
   const Review& review_;
   std::string current_neighbour_digest_;

@@ -28,7 +28,7 @@ bool is_deselected_by_chart_version(const ObjectFilter& filter,
 }  // namespace
 
 // Returns whether the request is a chart upgrade after which the rule `to` takes over from `from`.
-bool is_moved_by_chart_upgrade(const Review& review, const TextRule& from, const TextRule& to) {
+bool chart_upgrade_switches_rule(const Review& review, const TextRule& from, const TextRule& to) {
   const kube::AdmissionRequest& request = review.request;
   if (!from.filter.chart || request.operation != kube::Operation::update) return false;
   if (from.mode == Mode::off || to.mode == Mode::off) return false;

@@ -12,7 +12,7 @@ namespace tempo_admission::policy {
 // Returns whether the update under review is a chart upgrade that moves the ConfigMap from the rule
 // `from` to the rule `to`. `from` must stop selecting the ConfigMap only because of the new chart
 // version. `to` must select the updated ConfigMap, and check the same files.
-[[nodiscard]] bool is_moved_by_chart_upgrade(const Review& review, const TextRule& from,
-                                             const TextRule& to);
+[[nodiscard]] bool chart_upgrade_switches_rule(const Review& review, const TextRule& from,
+                                               const TextRule& to);
 
 }  // namespace tempo_admission::policy

@@ -27,7 +27,8 @@ std::string_view copy_annotation_value(const kube::Object& object) {
 
 // Returns whether a rule of the policy selects `name` but not the original. The policy then expects
 // a real ConfigMap of that name, which must not escape its rule by posing as a copy.
-bool has_separate_rule(const Review& review, std::string_view name, std::string_view original) {
+bool has_rule_for_copy_but_not_original(const Review& review, std::string_view name,
+                                        std::string_view original) {
   return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
     return matches_any(rule.filter.names, name) && !matches_any(rule.filter.names, original);
   });
@@ -44,7 +45,9 @@ std::string_view original_of(const Review& review, const kube::Object& object) {
       review.holder.is_known_to_be_read_by_tempo())
     return std::string_view();
   const bool has_name_of_copy = object.name() == std::string(original) + preflight_copy_suffix;
-  return has_name_of_copy && !has_separate_rule(review, object.name(), original) ? original : "";
+  return has_name_of_copy && !has_rule_for_copy_but_not_original(review, object.name(), original)
+             ? original
+             : "";
 }
 
 // Returns the request that creates a preflight copy, rewritten as `operation` on the real

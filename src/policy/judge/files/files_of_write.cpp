@@ -24,8 +24,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-bool selects_config(const TextRule& rule, const kube::Object& object,
-                    const ConfigMapUnderRule& config_map) {
+bool rule_selects_as_tempo_yaml(const TextRule& rule, const kube::Object& object,
+                                const ConfigMapUnderRule& config_map) {
   if (rule.format != TextFormat::config || rule.mode == Mode::off || !object.present())
     return false;
   return selects(rule.filter, object, config_map.request) ||
@@ -42,15 +42,15 @@ TempoFile FilesOfWrite::under(const ConfigMapUnderRule& config_map, Side side,
           .key = text != nullptr ? text->key : config_map.rule.keys.front(),
           .version = side == Side::written ? &config_map.new_version : &config_map.stored_version,
           .rule = &config_map.rule,
-          .readings = &readings_of(side),
+          .readings = &parse_cache_for(side),
           .text = text};
 }
 
 TempoFile FilesOfWrite::counterpart(const ConfigMapUnderRule& config_map, Side side) {
-  const TextFormat format = other_format(config_map.rule.format);
+  const TextFormat format = other_tempo_file_format(config_map.rule.format);
   for (const TextRule& rule : review_.rules) {
     const ConfigMapText* text =
-        rule.format == format ? readings_of(side).first_text(rule) : nullptr;
+        rule.format == format ? parse_cache_for(side).first_text(rule) : nullptr;
     if (text == nullptr) continue;
     TempoFile file = under(config_map, side, text);
     file.format = format;
@@ -67,9 +67,9 @@ std::vector<const ConfigMapText*> FilesOfWrite::configs(const ConfigMapUnderRule
       side == Side::written ? config_map.request.object : config_map.request.old_object;
   std::vector<const ConfigMapText*> texts;
   for (const TextRule& rule : review_.rules) {
-    if (!selects_config(rule, object, config_map)) continue;
+    if (!rule_selects_as_tempo_yaml(rule, object, config_map)) continue;
     for (const std::string& key : rule.keys)
-      if (const ConfigMapText* text = readings_of(side).plain_text(key)) texts.push_back(text);
+      if (const ConfigMapText* text = parse_cache_for(side).plain_text(key)) texts.push_back(text);
   }
   return texts;
 }
@@ -77,8 +77,8 @@ std::vector<const ConfigMapText*> FilesOfWrite::configs(const ConfigMapUnderRule
 std::set<std::string> FilesOfWrite::config_keys(const ConfigMapUnderRule& config_map) const {
   std::set<std::string> keys;
   for (const TextRule& rule : review_.rules)
-    if (selects_config(rule, config_map.request.object, config_map) ||
-        selects_config(rule, config_map.request.old_object, config_map))
+    if (rule_selects_as_tempo_yaml(rule, config_map.request.object, config_map) ||
+        rule_selects_as_tempo_yaml(rule, config_map.request.old_object, config_map))
       keys.insert(rule.keys.begin(), rule.keys.end());
   return keys;
 }
@@ -86,15 +86,15 @@ std::set<std::string> FilesOfWrite::config_keys(const ConfigMapUnderRule& config
 TempoFile FilesOfWrite::in_setup(TextFormat format, const ChosenVersion& version) {
   const Text* text = review_.setup.text(format);
   if (text == nullptr) return {.format = format};
-  auto reading = std::ranges::find_if(setup_readings_, [&](const SetupReading& cached) {
+  auto reading = std::ranges::find_if(setup_readings_, [&](const SetupFileParseCache& cached) {
     return cached.text == text && cached.version.is_same_release(version);
   });
   if (reading == setup_readings_.end())
     reading = setup_readings_.insert(
-        reading, SetupReading{.text = text,
-                              .version = version,
-                              .process = review_.terms.budget_and_cache.given_to(
-                                  lenient_process(version, review_.model))});
+        reading, SetupFileParseCache{.text = text,
+                                     .version = version,
+                                     .process = review_.terms.budget_and_cache.given_to(
+                                         lenient_process(version, review_.model))});
   TempoFile file{.origin = TempoFile::Origin::setup,
                  .format = format,
                  .version = &reading->version,
@@ -110,7 +110,7 @@ TempoFile FilesOfWrite::in_neighbour(TextFormat format) const {
   if (review_.neighbour == nullptr || review_.neighbour->rule.format != format)
     return {.format = format};
   const TextRule& rule = review_.neighbour->rule;
-  NeighbourFile& file = read_neighbour_file(review_, readings_.after);
+  NeighbourFile& file = read_file_of_neighbour(review_, readings_.after);
   return {.origin = TempoFile::Origin::neighbour,
           .format = format,
           .key = file.text != nullptr ? file.text->key : rule.keys.front(),
@@ -128,7 +128,7 @@ bool FilesOfWrite::is_same_installation(const ReadConfig& config) const {
   return is_same_installation(config.effective().value(tempo::overrides_path_field));
 }
 
-ConfigMapUnderRule* FilesOfWrite::find_evaluation(TextFormat format) const {
+ConfigMapUnderRule* FilesOfWrite::find_rule_evaluation(TextFormat format) const {
   ConfigMapUnderRule* first_match = nullptr;
   for (ConfigMapUnderRule* evaluation : evaluations_) {
     if (evaluation->rule.format != format) continue;
@@ -138,29 +138,30 @@ ConfigMapUnderRule* FilesOfWrite::find_evaluation(TextFormat format) const {
   return first_match;
 }
 
-TempoFile FilesOfWrite::in_object(TextFormat format, Side side) const {
-  const ConfigMapUnderRule* evaluation = find_evaluation(format);
+TempoFile FilesOfWrite::get_from_reviewed_object(TextFormat format, Side side) const {
+  const ConfigMapUnderRule* evaluation = find_rule_evaluation(format);
   if (evaluation == nullptr) return {.format = format};
-  return under(*evaluation, side, readings_of(side).first_text(evaluation->rule));
+  return under(*evaluation, side, parse_cache_for(side).first_text(evaluation->rule));
 }
 
-FileChange FilesOfWrite::in_object() const {
+FileChange FilesOfWrite::get_from_reviewed_object() const {
   const auto pair_on = [this](Side side) {
-    return FilePair{.config = in_object(TextFormat::config, side),
-                    .overrides = in_object(TextFormat::overrides, side)};
+    return FilePair{.config = get_from_reviewed_object(TextFormat::config, side),
+                    .overrides = get_from_reviewed_object(TextFormat::overrides, side)};
   };
   return {.before = pair_on(Side::stored), .after = pair_on(Side::written)};
 }
 
 TempoFile FilesOfWrite::find(TextFormat format, Side side) {
-  if (find_evaluation(format) != nullptr) return in_object(format, side);
+  if (find_rule_evaluation(format) != nullptr) return get_from_reviewed_object(format, side);
   if (review_.neighbour != nullptr) return in_neighbour(format);
-  const ConfigMapUnderRule* other_evaluation = find_evaluation(other_format(format));
+  const ConfigMapUnderRule* other_evaluation =
+      find_rule_evaluation(other_tempo_file_format(format));
   return other_evaluation != nullptr ? in_setup(format, other_evaluation->new_version)
                                      : TempoFile{.format = format};
 }
 
-std::optional<FileChange> FilesOfWrite::complete_with_neighbour(const FileChange& change) const {
+std::optional<FileChange> FilesOfWrite::add_file_from_neighbour(const FileChange& change) const {
   Neighbour& neighbour = *review_.neighbour;
   // Give the fetched ConfigMap more CPU budget, in case it is large. The rules have finished with
   // the stored files, so the rest of that budget is free.

@@ -26,7 +26,7 @@ namespace tempo_admission::policy {
 
 enum class Side : bool { stored, written };
 
-[[nodiscard]] constexpr TextFormat other_format(TextFormat format) {
+[[nodiscard]] constexpr TextFormat other_tempo_file_format(TextFormat format) {
   return format == TextFormat::config ? TextFormat::overrides : TextFormat::config;
 }
 
@@ -82,26 +82,26 @@ class FilesOfWrite {
   // Returns the evaluation of the rule that is responsible for this kind of file, or null if no
   // rule checks such a file in the object. The first rule that also selects the stored object is
   // preferred, and otherwise the first rule is used.
-  [[nodiscard]] ConfigMapUnderRule* find_evaluation(TextFormat format) const;
-  [[nodiscard]] TempoFile in_object(TextFormat format, Side side) const;
-  [[nodiscard]] FileChange in_object() const;
+  [[nodiscard]] ConfigMapUnderRule* find_rule_evaluation(TextFormat format) const;
+  [[nodiscard]] TempoFile get_from_reviewed_object(TextFormat format, Side side) const;
+  [[nodiscard]] FileChange get_from_reviewed_object() const;
   // Returns the file from the reviewed object if a rule checks it there, else from the fetched
   // ConfigMap, else from the caller's `Setup`.
   [[nodiscard]] TempoFile find(TextFormat format, Side side);
   // Returns `change` with the missing file filled in from the neighbour, the fetched ConfigMap. The
   // review must have a neighbour. If its file cannot be read, this returns nullopt and has the
   // failure reported to the user, so call it only if the verdict depends on that file.
-  [[nodiscard]] std::optional<FileChange> complete_with_neighbour(const FileChange& change) const;
+  [[nodiscard]] std::optional<FileChange> add_file_from_neighbour(const FileChange& change) const;
 
  private:
-  [[nodiscard]] Readings& readings_of(Side side) const {
+  [[nodiscard]] Readings& parse_cache_for(Side side) const {
     return side == Side::written ? readings_.after : readings_.before;
   }
 
   const Review& review_;
   ReviewReadings& readings_;
   std::vector<ConfigMapUnderRule*> evaluations_;
-  std::list<SetupReading> setup_readings_;
+  std::list<SetupFileParseCache> setup_readings_;
 };
 
 }  // namespace tempo_admission::policy

@@ -38,8 +38,8 @@ void retarget_rule_to_key(const std::string& key, TextRule& rule) {
 // Ensures that the rules check the data keys from which Tempo reads its files
 // (`question.holder.keys`). If no rule checks such a key, all rules for that kind of file are
 // changed to check it.
-void adapt_rules_to_mounted_keys(const Model& model, const Question& question,
-                                 std::vector<TextRule>& rules) {
+void make_rules_check_keys_that_tempo_mounts(const Model& model, const Question& question,
+                                             std::vector<TextRule>& rules) {
   const Review with_original_rules{question, model};
   for (const auto& [format, key] : question.holder.keys) {
     if (is_checked_by_some_rule(with_original_rules, key)) continue;
@@ -62,8 +62,9 @@ std::string planned_object_json(const kube::PlannedObject& planned) {
 
 // Returns the filter without the conditions that cannot be tested yet, because the planned object's
 // name, namespace or labels are unknown.
-ObjectFilter drop_undecidable_conditions(ObjectFilter filter, const kube::PlannedObject& planned,
-                                         std::string_view namespace_name) {
+ObjectFilter drop_conditions_on_unknown_metadata(ObjectFilter filter,
+                                                 const kube::PlannedObject& planned,
+                                                 std::string_view namespace_name) {
   if (planned.name.empty()) filter.names.clear();
   if (namespace_name.empty()) filter.namespaces.clear();
   const bool knows_chart = planned.labels.contains(std::string(helm_chart_label));
@@ -95,7 +96,7 @@ std::vector<std::size_t> find_rules_for_planned_object(const Model& model, TextF
   for (std::size_t index = 0; index < model.texts.size(); ++index) {
     const TextRule& rule = model.texts[index];
     if (rule.format != format || rule.mode == Mode::off) continue;
-    ObjectFilter filter = drop_undecidable_conditions(rule.filter, planned, namespace_name);
+    ObjectFilter filter = drop_conditions_on_unknown_metadata(rule.filter, planned, namespace_name);
     const bool may_have_key = planned.key.empty() || is_one_of(planned.key, rule.keys);
     if (may_have_key && selects(filter, object, request)) full_matches.push_back(index);
     filter.drop_selector();
@@ -122,8 +123,8 @@ TextRule make_warning_only_rule(TextFormat format, const std::string& key) {
 // Adapts the rules to a file that is not in a Kubernetes object yet, such as a tempo.yaml on disk.
 // The rules that would select the file stay on, and the rest are turned off. If no remaining rule
 // covers the request's operation, a rule that only warns is added.
-void adapt_rules_to_standalone_file(const Model& model, const Question& question,
-                                    std::vector<TextRule>& rules) {
+void make_rules_check_file_without_config_map(const Model& model, const Question& question,
+                                              std::vector<TextRule>& rules) {
   const Holder& holder = question.holder;
   const auto& [format, key] = *holder.keys.begin();  // A standalone file has exactly one key.
   const kube::AdmissionRequest& request = question.request;
@@ -152,9 +153,9 @@ void adapt_rules_to_standalone_file(const Model& model, const Question& question
 std::vector<TextRule> rules_for_holder(const Model& model, const Question& question) {
   std::vector<TextRule> rules = model.texts;
   if (question.holder.is == Holder::Is::object)
-    adapt_rules_to_mounted_keys(model, question, rules);
+    make_rules_check_keys_that_tempo_mounts(model, question, rules);
   else
-    adapt_rules_to_standalone_file(model, question, rules);
+    make_rules_check_file_without_config_map(model, question, rules);
   return rules;
 }
 

@@ -27,7 +27,7 @@ namespace tempo_admission::policy {
 namespace {
 
 // This cheap search avoids parsing most files.
-bool mentions_legacy_setting(std::string_view config) {
+bool mentions_enable_legacy_overrides(std::string_view config) {
   return config.find("enable_legacy_overrides") != std::string_view::npos;
 }
 
@@ -43,13 +43,13 @@ tempo::ConfigSettings config_parse_options_for(const ConfigMapUnderRule& config_
 
 // Returns whether the legacy format is enabled by the tempo.yaml or the containers' flags that the
 // caller supplied (`Setup`), for example from the manifests in a repository.
-bool is_legacy_enabled_by_setup(const ConfigMapUnderRule& config_map) {
+bool is_legacy_enabled_by_known_config_or_flags(const ConfigMapUnderRule& config_map) {
   const Setup& setup = config_map.review.setup;
   const tempo::ConfigSettings options = config_parse_options_for(config_map);
   tempo::ConfigSources sources{.version = options.version, .containers = setup.containers};
   tempo::ConfigContents contents;
   const TempoFile config = config_map.files.in_setup(TextFormat::config, config_map.new_version);
-  if (config.is_present() && mentions_legacy_setting(config.of_setup->text->bytes)) {
+  if (config.is_present() && mentions_enable_legacy_overrides(config.of_setup->text->bytes)) {
     contents = tempo::config_contents(config.of_setup->text->bytes, options);
     sources.layers = {make_config_layer(contents)};
   }
@@ -58,7 +58,8 @@ bool is_legacy_enabled_by_setup(const ConfigMapUnderRule& config_map) {
 
 // Returns whether to assume that `enable_legacy_overrides` is on. The tempo.yaml that turns it on
 // may not be stored yet: Helm creates the overrides first, and a dry run stores nothing.
-bool may_assume_legacy_setting(const Neighbour& neighbour, const kube::AdmissionRequest& request) {
+bool may_assume_legacy_overrides_enabled(const Neighbour& neighbour,
+                                         const kube::AdmissionRequest& request) {
   // The assumption is made only under `strictUpdates`. The review of the workload later catches a
   // wrong assumption, unless the policy has `workloadMode: off`.
   if (!neighbour.is_guarded) return false;
@@ -70,9 +71,10 @@ bool may_assume_legacy_setting(const Neighbour& neighbour, const kube::Admission
 bool is_legacy_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
   const Review& review = config_map.review;
   if (review.neighbour == nullptr) return false;
-  if (may_assume_legacy_setting(*review.neighbour, config_map.request)) return true;
+  if (may_assume_legacy_overrides_enabled(*review.neighbour, config_map.request)) return true;
   const TempoFile config = config_map.files.in_neighbour(TextFormat::config);
-  if (config.text == nullptr || !mentions_legacy_setting(config.text->text())) return false;
+  if (config.text == nullptr || !mentions_enable_legacy_overrides(config.text->text()))
+    return false;
   const auto& parsed_config =
       config.readings->config_contents(*config.text, config_map.new_version);
   return parsed_config.effective().allows_flat_tenants();
@@ -90,14 +92,14 @@ bool has_config_in_same_object(const Review& review) {
 // Returns whether Tempo may run with `enable_legacy_overrides` although this review cannot see it.
 // That happens if the API server sends the overrides without tempo.yaml, and the policy does not
 // state the setting. Other callers, such as the command `check`, can supply both files.
-bool may_overlook_legacy_setting(const Review& review) {
+bool may_review_miss_legacy_overrides_setting(const Review& review) {
   const bool is_from_api_server = review.has_writer();
   const bool is_stated_by_policy = review.model.tempo.legacy_overrides.has_value();
   return is_from_api_server && !is_stated_by_policy && !has_config_in_same_object(review);
 }
 
 // Makes the webhook's response mention it if the fetched tempo.yaml could not be read.
-void request_report_if_unread(Neighbour& neighbour) {
+void flag_unreadable_config_map_for_report(Neighbour& neighbour) {
   const bool is_too_large = neighbour.effort.is_spent();
   if (neighbour.is_unread || is_too_large) neighbour.should_report_unread = true;
 }
@@ -105,16 +107,18 @@ void request_report_if_unread(Neighbour& neighbour) {
 }  // namespace
 
 bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map) {
-  return is_legacy_enabled_by_setup(config_map) || is_legacy_enabled_by_neighbour(config_map);
+  return is_legacy_enabled_by_known_config_or_flags(config_map) ||
+         is_legacy_enabled_by_neighbour(config_map);
 }
 
 std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                        const Diagnostic& problem) {
   const Review& review = config_map.review;
-  if (problem.code != code::overrides_legacy_format.code || !may_overlook_legacy_setting(review))
+  if (problem.code != code::overrides_legacy_format.code ||
+      !may_review_miss_legacy_overrides_setting(review))
     return std::nullopt;
   // The setting may have been missed because the ConfigMap with tempo.yaml could not be read.
-  if (review.neighbour != nullptr) request_report_if_unread(*review.neighbour);
+  if (review.neighbour != nullptr) flag_unreadable_config_map_for_report(*review.neighbour);
   Diagnostic problem_with_hint = problem;
   problem_with_hint.hint.insert(
       0,

@@ -35,7 +35,7 @@ constexpr std::uint64_t neighbour_budget_divisor = 4;
 // Creates a synthetic rule for the fetched ConfigMap, because the code that reads files needs a
 // rule. The rule only lists the data keys to try: first the keys of the policy's rules for that
 // kind of file, and then the key that Tempo's charts use.
-TextRule make_rule_for_neighbour(const Review& review, TextFormat format) {
+TextRule make_rule_to_read_neighbour(const Review& review, TextFormat format) {
   TextRule joint_rule;
   joint_rule.format = format;
   for (const TextRule& rule : review.rules)
@@ -72,7 +72,8 @@ std::optional<NeighbourName> find_neighbour_name(const Review& review, TextForma
 }
 
 // Returns whether the object has a file of this kind that a rule of the policy checks.
-bool holds_selected_file(const Review& review, const kube::Object& object, TextFormat format) {
+bool holds_file_checked_by_a_rule(const Review& review, const kube::Object& object,
+                                  TextFormat format) {
   const auto is_in_object = [&](const std::string& key) { return holds_key(object, key); };
   return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
     return rule.format == format && rule.mode != Mode::off &&
@@ -84,14 +85,14 @@ bool holds_selected_file(const Review& review, const kube::Object& object, TextF
 bool stored_object_has_overrides_without_config(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   return request.operation == kube::Operation::update &&
-         holds_selected_file(review, request.old_object, TextFormat::overrides) &&
-         !holds_selected_file(review, request.old_object, TextFormat::config);
+         holds_file_checked_by_a_rule(review, request.old_object, TextFormat::overrides) &&
+         !holds_file_checked_by_a_rule(review, request.old_object, TextFormat::config);
 }
 
 }  // namespace
 
 bool has_selected_file(const Review& review, TextFormat format) {
-  return holds_selected_file(review, review.request.object, format);
+  return holds_file_checked_by_a_rule(review, review.request.object, format);
 }
 
 std::optional<NeighbourName> neighbour_of(const Review& review) {
@@ -127,7 +128,7 @@ Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
     : name(identity.name),
       paired_by(identity.paired_by),
       stored(review.fetched, name),
-      rule(make_rule_for_neighbour(review, identity.format)),
+      rule(make_rule_to_read_neighbour(review, identity.format)),
       effort(review.model.text_steps / neighbour_budget_divisor),
       is_guarded(review.model.has_strict_updates) {}
 
@@ -170,7 +171,7 @@ NeighbourFile::NeighbourFile(const Review& review, Variables variables)
 // Returns the file of the fetched ConfigMap, with ${VARIABLES} expanded only if they are expanded
 // in `reviewed_files`. A review that does not know Tempo's flags tries both ways, so both results
 // are cached.
-NeighbourFile& read_neighbour_file(const Review& review, const Readings& reviewed_files) {
+NeighbourFile& read_file_of_neighbour(const Review& review, const Readings& reviewed_files) {
   const Variables variables = reviewed_files.variables();
   std::unique_ptr<NeighbourFile>& file = review.neighbour->files[variables];
   if (!file) file = std::make_unique<NeighbourFile>(review, variables);

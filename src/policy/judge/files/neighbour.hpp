@@ -79,8 +79,8 @@ struct Neighbour {
   // both files together show the loss.
   bool is_guarded;
 
-  // read_neighbour_file() caches the file here, and sets `is_unread` if it is missing or cannot be
-  // unpacked.
+  // read_file_of_neighbour() caches the file here, and sets `is_unread` if it is missing or cannot
+  // be unpacked.
   std::map<Variables, std::unique_ptr<NeighbourFile>> files;
   bool is_unread = false;
 
@@ -96,7 +96,7 @@ struct Neighbour {
 
 // Returns the file of the fetched ConfigMap, `review.neighbour`, which owns the result and must not
 // be null. ${VARIABLES} in the file are expanded only if they are expanded in `reviewed_files`.
-[[nodiscard]] NeighbourFile& read_neighbour_file(const Review& review,
-                                                 const Readings& reviewed_files);
+[[nodiscard]] NeighbourFile& read_file_of_neighbour(const Review& review,
+                                                    const Readings& reviewed_files);
 
 }  // namespace tempo_admission::policy

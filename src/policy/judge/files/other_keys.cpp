@@ -34,7 +34,7 @@ std::optional<TextFormat> recognize_file_format(std::string_view text) {
   return std::nullopt;
 }
 
-bool is_unused_duplicate_file(const FileUnderOtherKey& file,
+bool is_unused_duplicate_file(const FileUnderUncheckedKey& file,
                               const kube::AdmissionRequest& request) {
   const auto config = request.object.data().find("tempo.yaml");
   if (file.format == TextFormat::config) return config.has_value();
@@ -47,9 +47,9 @@ bool is_unused_duplicate_file(const FileUnderOtherKey& file,
 
 }  // namespace
 
-std::vector<FileUnderOtherKey> files_under_other_keys(const Review& review) {
+std::vector<FileUnderUncheckedKey> files_under_other_keys(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
-  std::vector<FileUnderOtherKey> files;
+  std::vector<FileUnderUncheckedKey> files;
   if (!request.is_core("ConfigMap") || review.holder.is_known_to_be_read_by_tempo()) return files;
   std::size_t other_keys = 0;
   for (const auto& [key, value] : request.object.data().entries()) {
@@ -58,7 +58,7 @@ std::vector<FileUnderOtherKey> files_under_other_keys(const Review& review) {
     if (request.old_object.data().find(key) == value.string()) continue;
     const auto format = recognize_file_format(value.string_or_empty());
     if (format && !is_unused_duplicate_file({key, *format}, request) &&
-        is_under_other_key(review.model, request, key, *format))
+        is_file_under_unexpected_key(review.model, request, key, *format))
       files.push_back({key, *format});
   }
   return files;

@@ -11,7 +11,7 @@
 
 namespace tempo_admission::policy {
 
-struct FileUnderOtherKey {
+struct FileUnderUncheckedKey {
   std::string_view key;
   TextFormat format = TextFormat::config;
 };
@@ -19,7 +19,7 @@ struct FileUnderOtherKey {
 // Returns the Tempo files that the request creates or changes under keys that no rule checks.
 // Unused duplicates of a checked file are omitted. Returns no files if a container's mounts already
 // show which files Tempo reads.
-[[nodiscard]] std::vector<FileUnderOtherKey> files_under_other_keys(const Review& review);
+[[nodiscard]] std::vector<FileUnderUncheckedKey> files_under_other_keys(const Review& review);
 
 // Warns about each of Tempo's files that goes unchecked because no rule lists its key. Only the
 // webhook warns, because the offline commands already list such files. For those commands, this

@@ -24,8 +24,9 @@
 namespace tempo_admission::policy {
 namespace {
 
-const TextRule* find_rule_for_usual_key(const Model& model, const kube::AdmissionRequest& request,
-                                        TextFormat format) {
+const TextRule* find_rule_for_object_and_format(const Model& model,
+                                                const kube::AdmissionRequest& request,
+                                                TextFormat format) {
   const auto usual_rule = std::ranges::find_if(model.texts, [&](const TextRule& rule) {
     return rule.format == format && rule.mode != Mode::off && rule.written != nullptr &&
            (selects(rule.filter, request.object, request) ||
@@ -56,9 +57,9 @@ std::vector<std::string> limits_yaml_for_namespace(std::string_view namespace_na
 
 }  // namespace
 
-bool is_under_other_key(const Model& model, const kube::AdmissionRequest& request,
-                        std::string_view key, TextFormat format) {
-  const TextRule* usual_rule = find_rule_for_usual_key(model, request, format);
+bool is_file_under_unexpected_key(const Model& model, const kube::AdmissionRequest& request,
+                                  std::string_view key, TextFormat format) {
+  const TextRule* usual_rule = find_rule_for_object_and_format(model, request, format);
   return usual_rule != nullptr && std::ranges::none_of(model.texts, [&](const TextRule& rule) {
            return is_one_of(key, with_twins(rule.keys)) &&
                   (&rule == usual_rule || selects(rule.filter, request.object, request));
@@ -68,7 +69,7 @@ bool is_under_other_key(const Model& model, const kube::AdmissionRequest& reques
 std::optional<RuleToAdd> suggest_rule_for_file(const Model& model,
                                                const kube::AdmissionRequest& request,
                                                std::string_view key, TextFormat format) {
-  const TextRule* usual_rule = find_rule_for_usual_key(model, request, format);
+  const TextRule* usual_rule = find_rule_for_object_and_format(model, request, format);
   if (usual_rule == nullptr) return std::nullopt;
   std::vector<std::string> entries{"name: " + suggested_rule_name(request, key),
                                    "namespaces: [" + in_quotes(request.namespace_name) + ']',

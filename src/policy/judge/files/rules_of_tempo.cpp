@@ -48,7 +48,7 @@ bool selects_neighbour(const TextRule& rule, const Review& review, const kube::O
 
 // Returns whether the rule checks the key "overrides.yaml", or the file name in `path`. A rule for
 // any other key may be about files that this installation never reads.
-bool covers_overrides_path(std::string_view path, const TextRule& rule) {
+bool rule_checks_overrides_file_name(std::string_view path, const TextRule& rule) {
   return is_one_of("overrides.yaml", rule.keys) ||
          is_one_of(path.substr(path.rfind('/') + 1), rule.keys);
 }
@@ -61,7 +61,7 @@ bool has_active_tenant_limits(const TextRule& rule) {
 // empty unless the caller has identified that object in `review.setup`. The command `check` and the
 // review of a workload can do so, because they see what Tempo mounts. The review of a ConfigMap
 // cannot.
-std::vector<std::size_t> rules_of_known_overrides_object(const Review& review) {
+std::vector<std::size_t> find_rules_for_overrides_config_map(const Review& review) {
   const auto& overrides_object = review.setup.overrides_object;
   if (!overrides_object) return {};
   return find_rules_for_planned_object(review.model, TextFormat::overrides, *overrides_object,
@@ -78,7 +78,7 @@ std::vector<std::size_t> find_applicable_tenant_rules(const Review& review,
   // If a manifest has no namespace, the request has a guessed one, which must not make the manifest
   // exempt.
   if (review.holder.has_namespace && is_exempt(review.model.exempt, review.request)) return {};
-  const std::vector<std::size_t> known_indexes = rules_of_known_overrides_object(review);
+  const std::vector<std::size_t> known_indexes = find_rules_for_overrides_config_map(review);
   std::vector<std::size_t> rule_indexes;
   for (std::size_t index = 0; index < review.model.texts.size(); ++index) {
     const TextRule& rule = review.model.texts[index];
@@ -88,7 +88,7 @@ std::vector<std::size_t> find_applicable_tenant_rules(const Review& review,
     const bool selects_either_object =
         selects_reviewed_object(rule, review, object) || selects_neighbour(rule, review, object);
     if (std::ranges::count(known_indexes, index) > 0 ||
-        (selects_either_object && covers_overrides_path(overrides_path, rule)))
+        (selects_either_object && rule_checks_overrides_file_name(overrides_path, rule)))
       rule_indexes.push_back(index);
   }
   return rule_indexes;

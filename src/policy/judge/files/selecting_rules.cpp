@@ -25,7 +25,7 @@ namespace {
 
 // Returns whether the object has a file for the rule to check. A Grafana data source does not
 // count, although its key is often tempo.yaml too.
-bool holds_file_of_rule(const TextRule& rule, const kube::Object& object) {
+bool holds_file_under_rule_keys(const TextRule& rule, const kube::Object& object) {
   return std::ranges::any_of(rule.keys, [&](const std::string& key) {
     return holds_key(object, key) && !holds_data_source(object, key);
   });
@@ -33,7 +33,8 @@ bool holds_file_of_rule(const TextRule& rule, const kube::Object& object) {
 
 bool rule_selects_new_object(const TextRule& rule, const kube::AdmissionRequest& request) {
   return request.operation != kube::Operation::remove && request.object.present() &&
-         selects(rule.filter, request.object, request) && holds_file_of_rule(rule, request.object);
+         selects(rule.filter, request.object, request) &&
+         holds_file_under_rule_keys(rule, request.object);
 }
 
 // Returns whether the rule selects the stored object, and either the stored or the new object has
@@ -44,23 +45,23 @@ bool rule_selects_stored_object(const TextRule& rule, const kube::AdmissionReque
   const auto& stored = request.old_object;
   if (!stored.present() || !selects(rule.filter, stored, request)) return false;
   const bool new_object_has_file =
-      request.object.present() && holds_file_of_rule(rule, request.object);
-  return new_object_has_file || holds_file_of_rule(rule, stored);
+      request.object.present() && holds_file_under_rule_keys(rule, request.object);
+  return new_object_has_file || holds_file_under_rule_keys(rule, stored);
 }
 
 // Returns the rule that takes the ConfigMap over from `rule` in this request, or null. That happens
 // in a chart upgrade, if the two rules select different versions of the Helm chart.
-const TextRule* rule_after_upgrade(const Review& review, const TextRule& rule) {
+const TextRule* find_rule_after_chart_upgrade(const Review& review, const TextRule& rule) {
   for (const TextRule& later_rule : review.rules)
-    if (is_moved_by_chart_upgrade(review, rule, later_rule)) return &later_rule;
+    if (chart_upgrade_switches_rule(review, rule, later_rule)) return &later_rule;
   return nullptr;
 }
 
 // Returns the rule that selected the ConfigMap until this chart upgrade moved it to `rule`, or
 // null.
-const TextRule* rule_before_upgrade(const Review& review, const TextRule& rule) {
+const TextRule* find_rule_before_chart_upgrade(const Review& review, const TextRule& rule) {
   for (const TextRule& earlier_rule : review.rules)
-    if (is_moved_by_chart_upgrade(review, earlier_rule, rule)) return &earlier_rule;
+    if (chart_upgrade_switches_rule(review, earlier_rule, rule)) return &earlier_rule;
   return nullptr;
 }
 
@@ -90,19 +91,21 @@ std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRul
                                 .files = files,
                                 .was_selected = was_selected,
                                 .is_selected = is_selected};
-  if (const TextRule* earlier_rule = was_selected ? nullptr : rule_before_upgrade(review, rule)) {
+  if (const TextRule* earlier_rule =
+          was_selected ? nullptr : find_rule_before_chart_upgrade(review, rule)) {
     // An upgrade brings the ConfigMap under this rule. The stored object counts as selected too, so
     // that the two objects are compared as in any update.
     config_map.earlier_rule = earlier_rule;
     config_map.was_selected = true;
   }
-  if (const TextRule* later_rule = is_selected ? nullptr : rule_after_upgrade(review, rule)) {
+  if (const TextRule* later_rule =
+          is_selected ? nullptr : find_rule_after_chart_upgrade(review, rule)) {
     // A chart upgrade hands the ConfigMap over to another rule, which validates the new files. But
     // if this rule restricts who may change tenants, or how, those restrictions still apply to the
     // upgrade. So the new object counts as selected, as long as it has the file.
     if (!protects_tenants(rule)) return std::nullopt;
     config_map.later_rule = later_rule;
-    config_map.is_selected = holds_file_of_rule(rule, review.request.object);
+    config_map.is_selected = holds_file_under_rule_keys(rule, review.request.object);
   }
   return config_map;
 }

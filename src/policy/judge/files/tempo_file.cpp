@@ -19,7 +19,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-const ReadConfig& parse_setup_config_once(SetupReading& reading) {
+const ReadConfig& parse_setup_config_once(SetupFileParseCache& reading) {
   if (reading.config) return *reading.config;
   ReadConfig& parsed = reading.config.emplace();
   tempo::ConfigSettings settings{reading.process};
@@ -28,7 +28,7 @@ const ReadConfig& parse_setup_config_once(SetupReading& reading) {
   return parsed;
 }
 
-const ChosenVersion& version_of_pair(const FilePair& files) {
+const ChosenVersion& tempo_version_of_files(const FilePair& files) {
   return *(files.config.origin != TempoFile::Origin::unknown ? files.config : files.overrides)
               .version;
 }
@@ -103,24 +103,24 @@ FilePair FilePair::with_file(const TempoFile& replacement) const {
 
 bool FilePair::is_same(const FilePair& other) const {
   return config.has_same_text(other.config) && overrides.has_same_text(other.overrides) &&
-         version_of_pair(*this).is_same_release(version_of_pair(other));
+         tempo_version_of_files(*this).is_same_release(tempo_version_of_files(other));
 }
 
-bool FilePair::may_be_read_by(tempo::Version version) const {
+bool FilePair::may_be_loaded_by_tempo_version(tempo::Version version) const {
   return config.text != nullptr &&
          std::ranges::count(config.version->other_versions, version) > 0 &&
          config.readings->config(*config.text, *config.version).loaded_by.contains(version);
 }
 
-std::uint64_t FilePair::estimate_instructions(const Model& model) const {
+std::uint64_t FilePair::estimate_cpu_instructions(const Model& model) const {
   const tempo::OverridesJudgement& parsed = overrides.tenants();
-  return estimate_retention_instructions(&parsed, unknown_setup) +
+  return estimate_retention_cpu_cost(&parsed, unknown_setup) +
          (parsed.tenants.size() * cost_of(model.suppressions));
 }
 
 RetentionAndStorage FilePair::retention_and_storage(
     const Setup& setup, std::optional<tempo::Version> older_version) const {
-  tempo::ConfigSources sources{.version = version_of_pair(*this).version};
+  tempo::ConfigSources sources{.version = tempo_version_of_files(*this).version};
   config.add_to(sources);
   overrides.add_to(sources);
   sources.version = older_version.value_or(sources.version);

@@ -23,7 +23,7 @@ namespace tempo_admission::policy {
 
 // Caches the parse results for a file that the caller supplied in the `Setup`. (`Readings` does the
 // same for the files of a Kubernetes object.)
-struct SetupReading {
+struct SetupFileParseCache {
   const Text* text = nullptr;
   ChosenVersion version;
   tempo::TempoProcess process;
@@ -44,7 +44,7 @@ struct TempoFile {
   const TextRule* rule = nullptr;
   Readings* readings = nullptr;
   const ConfigMapText* text = nullptr;
-  SetupReading* of_setup = nullptr;
+  SetupFileParseCache* of_setup = nullptr;
 
   [[nodiscard]] bool is_present() const { return text != nullptr || of_setup != nullptr; }
   // Returns whether the file is present, and its contents could not be determined.
@@ -87,11 +87,11 @@ struct FilePair {
   [[nodiscard]] bool is_same(const FilePair& other) const;
   // Returns whether `version` is another release of Tempo that may be running, since the real
   // release is uncertain, and would load this tempo.yaml.
-  [[nodiscard]] bool may_be_read_by(tempo::Version version) const;
+  [[nodiscard]] bool may_be_loaded_by_tempo_version(tempo::Version version) const;
 
   // Estimates the CPU instructions for retention_and_storage(), and for looking up a suppression
   // for each tenant.
-  [[nodiscard]] std::uint64_t estimate_instructions(const Model& model) const;
+  [[nodiscard]] std::uint64_t estimate_cpu_instructions(const Model& model) const;
   // Returns how long and where Tempo keeps traces with these files and the flags of `setup`. Pass
   // `older_version` to learn how an older version of Tempo would interpret the same tempo.yaml.
   [[nodiscard]] RetentionAndStorage retention_and_storage(

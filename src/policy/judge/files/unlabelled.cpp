@@ -24,7 +24,7 @@ namespace {
 
 using FileKind = tempo::Recognition::Kind;
 
-bool mentions_other_product(std::string_view name) {
+bool mentions_non_tempo_product(std::string_view name) {
   constexpr auto products = std::to_array<std::string_view>(
       {"loki", "mimir", "cortex", "pyroscope", "temporal", "tempo-admission"});
   return std::ranges::any_of(
@@ -34,14 +34,15 @@ bool mentions_other_product(std::string_view name) {
 // Returns whether the key holds a Tempo file of this kind. A file that could also be another
 // product's counts only if the ConfigMap's `name` mentions no such product. `readings` provides the
 // ConfigMap's files, and the budget of work for reading them.
-bool holds_recognized_file(FileKind kind, const std::string& key, std::string_view name,
-                           Readings& readings) {
+bool key_holds_tempo_file(FileKind kind, const std::string& key, std::string_view name,
+                          Readings& readings) {
   constexpr std::size_t steps_per_byte = 8;  // The cost for a file full of short keys.
   return std::ranges::any_of(readings.texts(key), [&](const ConfigMapText& file) {
     const auto bytes = std::min(file.text().size(), tempo::max_recognition_bytes);
     if (!readings.effort().spend(bytes * steps_per_byte, "recognizing a file")) return false;
     const auto recognition = tempo::recognize(std::string_view(file.text()).substr(0, bytes), kind);
-    return recognition.kind == kind && (recognition.is_evident || !mentions_other_product(name));
+    return recognition.kind == kind &&
+           (recognition.is_evident || !mentions_non_tempo_product(name));
   });
 }
 
@@ -52,7 +53,7 @@ bool holds_recognized_file(FileKind kind, const std::string& key, std::string_vi
 bool is_of_other_product(const kube::Object& object) {
   const auto& labels = object.labels();
   return labels.find("app.kubernetes.io/component").value_or("").starts_with("memcached") ||
-         mentions_other_product(labels.find(name_label).value_or(""));
+         mentions_non_tempo_product(labels.find(name_label).value_or(""));
 }
 
 // Returns whether the text is another product's file: it has `top_level_key`, such as
@@ -88,11 +89,11 @@ bool is_unlabelled_under(const Model& model, const TextRule& rule,
   const auto name = object.name().empty() ? object.generate_name() : object.name();
   const auto kind = rule.format == TextFormat::config ? FileKind::config : FileKind::overrides;
   const auto is_tempo_file = [&](const std::string& key) {
-    return holds_recognized_file(kind, key, name, readings);
+    return key_holds_tempo_file(kind, key, name, readings);
   };
   const bool is_tempo_config_map =
       name.find("tempo") != name.npos ||
-      holds_recognized_file(FileKind::config, "tempo.yaml", name, readings);
+      key_holds_tempo_file(FileKind::config, "tempo.yaml", name, readings);
   return is_tempo_config_map && std::ranges::any_of(rule.keys, is_tempo_file);
 }
 

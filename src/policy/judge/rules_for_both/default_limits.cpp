@@ -45,7 +45,7 @@ constexpr std::string_view overrides_api_switch = "overrides.user_configurable_o
 
 // Sorts the policy's limits by ascending maximum, so that the strictest one is reported. Only the
 // first broken limit on a field gets a finding, and a value that meets it meets the others too.
-std::vector<Limit> sort_by_lowest_max(std::vector<Limit> limits) {
+std::vector<Limit> sort_limits_by_ascending_max(std::vector<Limit> limits) {
   std::ranges::stable_sort(limits, {}, [](const Limit& limit) {
     return limit.max ? number_in(*limit.max) : std::nullopt;
   });
@@ -62,17 +62,17 @@ bool is_rule_active_in_namespace(const TextRule& rule, const Review& review) {
 
 // A Decision numbers the rules for Services first, and then the rules for files. These two
 // functions convert between such a number and an index in `model.texts`.
-std::size_t rule_number_from_index(std::size_t rule_index, const Review& review) {
+std::size_t file_rule_index_to_global_index(std::size_t rule_index, const Review& review) {
   return review.model.services.size() + rule_index;
 }
 
-std::size_t rule_index_from_number(std::size_t rule_number, const Review& review) {
+std::size_t global_index_to_file_rule_index(std::size_t rule_number, const Review& review) {
   return rule_number - review.model.services.size();
 }
 
 // Returns the tempo.yaml that supplies the tenants' defaults before or after the write, as `side`
 // says. Returns null if the file is unusable, is in a Secret, or belongs to another installation.
-const ReadConfig* find_config_for_defaults(FilesOfWrite& files, Side side) {
+const ReadConfig* find_tempo_yaml_with_tenant_defaults(FilesOfWrite& files, Side side) {
   const TempoFile file = files.find(TextFormat::config, side);
   const bool is_secret = file.origin == TempoFile::Origin::setup && !file.may_be_quoted();
   const ReadConfig* config = !is_secret && file.is_usable() ? file.config() : nullptr;
@@ -83,12 +83,12 @@ const ReadConfig* find_config_for_defaults(FilesOfWrite& files, Side side) {
 // Returns the flag for a finding whose problem was there before the write. `Evidence::old` lowers
 // an error to a warning. If the rule does not tolerate old errors, `Evidence::kept_by_edit` keeps
 // it an error.
-Evidence evidence_of_old_problem(const TextRule& rule) {
+Evidence evidence_for_preexisting_problem(const TextRule& rule) {
   const bool tolerates_old_errors = rule.ratchet;
   return tolerates_old_errors ? Evidence::old : Evidence::kept_by_edit;
 }
 
-bool is_about_old_problem(const Finding& finding) {
+bool is_about_preexisting_problem(const Finding& finding) {
   return finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit);
 }
 
@@ -110,13 +110,14 @@ class DefaultLimitsChecker {
         new_limits_(new_config, variables_, review_.setup) {
     // If the rule did not select the stored object, no violation counts as old.
     if (!config_map.was_selected) return;
-    if (const ReadConfig* stored_config = find_config_for_defaults(files_, Side::stored))
+    if (const ReadConfig* stored_config =
+            find_tempo_yaml_with_tenant_defaults(files_, Side::stored))
       stored_limits_.emplace(*stored_config, variables_, review_.setup);
   }
 
   // Checks the defaults against the rules that select the new or the stored object. If the stored
   // object were ignored, a single write could remove a label and raise a default unchecked.
-  void check_tenant_rules() {
+  void check_defaults_against_tenant_rules() {
     const std::string overrides_path =
         new_limits_.settings().value(tempo::overrides_path_field).text;
     std::set<std::size_t> rule_indexes;
@@ -133,7 +134,7 @@ class DefaultLimitsChecker {
   void check_flags_against_rule(const ConfigMapUnderRule& evaluation) {
     if (review_.setup.containers.empty()) return;
     const std::size_t rule_number = evaluation.decision.rules.front().rule;
-    const std::size_t rule_index = rule_index_from_number(rule_number, review_);
+    const std::size_t rule_index = global_index_to_file_rule_index(rule_number, review_);
     // limits_here() keeps the limits that apply in this namespace today. Each limit has its own
     // mode (such as warn or enforce), which is capped by the rule's mode.
     for (const Limit& limit : evaluation.limits_here(evaluation.rule.limits)) {
@@ -147,7 +148,7 @@ class DefaultLimitsChecker {
 
   // Warns once if Tempo's overrides API is on, and lets users replace a value that the policy
   // limits. The API works for every tenant, so all tenant rules in the namespace count.
-  void check_overrides_api() {
+  void warn_if_overrides_api_bypasses_limits() {
     const tempo::Setting api_switch = new_limits_.settings().value(overrides_api_switch);
     if (!api_switch.is_on()) return;
     const bool was_on =
@@ -158,9 +159,10 @@ class DefaultLimitsChecker {
         continue;
       for (const Limit& limit : config_map_.limits_here(rule.limits))
         if (tempo::EffectiveConfig::is_user_configurable(limit.path))
-          return add_finding(rule_index, {.mode = std::min({rule.mode, limit.mode, Mode::warn}),
-                                          .what = describe_replaceable_limit(limit, api_switch),
-                                          .evidence = evidence_if(was_on, Evidence::old)});
+          return add_finding(rule_index,
+                             {.mode = std::min({rule.mode, limit.mode, Mode::warn}),
+                              .what = describe_bypass_via_overrides_api(limit, api_switch),
+                              .evidence = evidence_if(was_on, Evidence::old)});
     }
   }
 
@@ -172,8 +174,8 @@ class DefaultLimitsChecker {
   }
 
  private:
-  static Diagnostic describe_replaceable_limit(const Limit& limit,
-                                               const tempo::Setting& api_switch) {
+  static Diagnostic describe_bypass_via_overrides_api(const Limit& limit,
+                                                      const tempo::Setting& api_switch) {
     return diagnostic(
         code::manifest_user_configurable_limit, api_switch.position,
         "the policy limits " + limit.path +
@@ -189,12 +191,13 @@ class DefaultLimitsChecker {
   void check_defaults(std::size_t rule_index) {
     const TextRule& rule = review_.model.texts[rule_index];
     std::set<std::pair<Mode, std::string>> reported;
-    for (const Limit& limit : sort_by_lowest_max(config_map_.limits_here(rule.limits))) {
+    for (const Limit& limit : sort_limits_by_ascending_max(config_map_.limits_here(rule.limits))) {
       const Mode mode = under_ceiling(limit.mode, rule.mode);
       if (!binds_defaults(limit) || reported.contains({mode, limit.path})) continue;
       Effort& budget = budget_for(mode);
       auto violation = find_reportable_violation(Side::written, limit, budget);
-      if (budget.is_spent()) return add_finding(rule_index, finding_for_spent_budget(mode, budget));
+      if (budget.is_spent())
+        return add_finding(rule_index, make_budget_exhausted_finding(mode, budget));
       if (!violation) continue;
       reported.emplace(mode, limit.path);
       const EvidenceSet evidence = evidence_for_violation(*violation, limit, rule);
@@ -207,7 +210,7 @@ class DefaultLimitsChecker {
 
   // Returns the finding for a check that ran out of CPU budget. If a real violation would only be a
   // warning, `Evidence::advice` makes this finding a warning too.
-  [[nodiscard]] Finding finding_for_spent_budget(Mode mode, const Effort& budget) const {
+  [[nodiscard]] Finding make_budget_exhausted_finding(Mode mode, const Effort& budget) const {
     return {.mode = mode,
             .what = yaml::too_costly(budget, Position()),
             .evidence = evidence_if(!is_violation_an_error_, Evidence::advice)};
@@ -222,7 +225,7 @@ class DefaultLimitsChecker {
                                    : std::nullopt;
     if (old_violation &&
         old_violation->diagnostic.offending_value == violation.diagnostic.offending_value)
-      return {evidence_of_old_problem(rule)};
+      return {evidence_for_preexisting_problem(rule)};
     if (!is_violation_an_error_) return {};
     const bool is_closer_to_limit =
         stored_limits_ && old_violation && limit.listed_values() == 0 &&
@@ -236,19 +239,20 @@ class DefaultLimitsChecker {
   std::optional<LimitViolation> find_reportable_violation(Side side, const Limit& limit,
                                                           Effort& budget) {
     const EffectiveLimits& limits = side == Side::written ? new_limits_ : *stored_limits_;
-    auto violation = limits.check_default(limit, budget);
+    auto violation = limits.check_tenant_default(limit, budget);
     if (!violation) return std::nullopt;
     // An error is reported even if no tenant gets the default today, because that can change.
     if (is_violation_an_error_) return violation;
     // Skip a mere warning if the overrides file replaces the default for all tenants, or if Tempo
     // may be a version whose built-in default meets the limit.
-    const bool is_harmless = is_replaced_by_entries(side, limits, limit) ||
-                             is_met_by_other_version(limit, violation->limit.field);
+    const bool is_harmless =
+        is_default_overridden_for_all_tenants(side, limits, limit) ||
+        may_tempo_version_have_compliant_default(limit, violation->limit.field);
     return is_harmless ? std::nullopt : violation;
   }
 
-  [[nodiscard]] bool is_replaced_by_entries(Side side, const EffectiveLimits& limits,
-                                            const Limit& limit) const {
+  [[nodiscard]] bool is_default_overridden_for_all_tenants(Side side, const EffectiveLimits& limits,
+                                                           const Limit& limit) const {
     return files_.is_same_installation(limits.settings().value(tempo::overrides_path_field)) &&
            limits.is_default_replaced_by_entries(
                files_.find(TextFormat::overrides, side).tenants().tenants, limit.path);
@@ -257,7 +261,8 @@ class DefaultLimitsChecker {
   // Returns whether Tempo may be a version whose built-in default meets the policy's limit, and
   // which loads the file. This matters if the version is unknown, because the caller has then
   // checked only the newest.
-  [[nodiscard]] bool is_met_by_other_version(const Limit& limit, const std::string& field) const {
+  [[nodiscard]] bool may_tempo_version_have_compliant_default(const Limit& limit,
+                                                              const std::string& field) const {
     if (!limit.max || new_limits_.settings().value(field).origin != tempo::Setting::Origin::builtin)
       return false;
     return std::ranges::any_of(config_map_.new_version.other_versions, [&](tempo::Version version) {
@@ -279,26 +284,26 @@ class DefaultLimitsChecker {
   void add_finding(std::size_t rule_index, Finding finding) {
     const TextRule& rule = review_.model.texts[rule_index];
     finding.rule = rule.name;
-    finding.key = files_.in_object(config_map_.rule.format, Side::written).key;
+    finding.key = files_.get_from_reviewed_object(config_map_.rule.format, Side::written).key;
     // A ConfigMap that lacks Tempo's label, and only looks like Tempo's, is never refused.
     finding.evidence.add(evidence_if(config_map_.is_unlabelled, Evidence::unlabelled));
     const bool writes_only_overrides = config_map_.rule.format == TextFormat::overrides;
     if (writes_only_overrides) {
       // Old problems of tempo.yaml are not reported to a user who writes only the overrides.
-      if (is_about_old_problem(finding)) return;
-      redact_config_details(finding);
+      if (is_about_preexisting_problem(finding)) return;
+      redact_tempo_yaml_details(finding);
       // The problem is only a warning if tempo.yaml is in another ConfigMap.
       if (has_config_elsewhere(review_)) finding.evidence.add(Evidence::advice);
     }
     Decision& rule_decision = decisions_by_rule_index_[rule_index];
     rule_decision.rules = {
-        {.rule = rule_number_from_index(rule_index, review_), .mode = rule.mode}};
+        {.rule = file_rule_index_to_global_index(rule_index, review_), .mode = rule.mode}};
     collector_.add(std::move(finding), rule_decision);
   }
 
   // Removes the values and positions of tempo.yaml from the finding, because the user may have no
   // right to read that file. The new message quotes only the policy.
-  static void redact_config_details(Finding& finding) {
+  static void redact_tempo_yaml_details(Finding& finding) {
     Diagnostic& diagnostic = finding.what;
     if (const auto& limit = finding.broken_limit)
       diagnostic.message = "tenants without an entry get too much: " + limit->demand;
@@ -340,18 +345,18 @@ bool overrides_write_needs_defaults_check(const ConfigMapUnderRule& overrides_ev
 }  // namespace
 
 std::vector<Decision> check_default_limits(FilesOfWrite& files) {
-  const ConfigMapUnderRule* primary = files.find_evaluation(TextFormat::config);
+  const ConfigMapUnderRule* primary = files.find_rule_evaluation(TextFormat::config);
   if (primary == nullptr) {
-    primary = files.find_evaluation(TextFormat::overrides);
+    primary = files.find_rule_evaluation(TextFormat::overrides);
     if (primary == nullptr || !overrides_write_needs_defaults_check(*primary)) return {};
   }
   const auto has_no_limits = [](const TextRule& rule) { return rule.limits.empty(); };
   if (!primary->judges_new() || std::ranges::all_of(primary->model.texts, has_no_limits)) return {};
-  const ReadConfig* config = find_config_for_defaults(files, Side::written);
+  const ReadConfig* config = find_tempo_yaml_with_tenant_defaults(files, Side::written);
   if (config == nullptr) return {};
   DefaultLimitsChecker checker(*primary, *config);
-  checker.check_tenant_rules();
-  checker.check_overrides_api();
+  checker.check_defaults_against_tenant_rules();
+  checker.warn_if_overrides_api_bypasses_limits();
   for (const ConfigMapUnderRule* evaluation : files.evaluations())
     if (evaluation->rule.format == TextFormat::config)
       checker.check_flags_against_rule(*evaluation);

@@ -22,7 +22,8 @@ namespace tempo_admission::policy {
 namespace {
 
 // Returns the finding that refuses an upgrade to Tempo 3, or null.
-const Finding* find_upgrade_refusal(const Review& review, const Decision& decision) {
+const Finding* find_finding_that_refuses_tempo_3_upgrade(const Review& review,
+                                                         const Decision& decision) {
   const auto refusal = std::ranges::find_if(decision.findings, denies);
   // A preflight copy or a dry run is refused before any part of the upgrade is stored.
   if (refusal == decision.findings.end() || review.is_of_copy || review.request.dry_run)
@@ -43,7 +44,7 @@ const Finding* find_upgrade_refusal(const Review& review, const Decision& decisi
 void warn_of_half_upgrade(const Review& review, Decision& decision) {
   // A tempo.yaml in the same ConfigMap is refused together with the overrides.
   if (!has_config_elsewhere(review)) return;
-  const Finding* refusal = find_upgrade_refusal(review, decision);
+  const Finding* refusal = find_finding_that_refuses_tempo_3_upgrade(review, decision);
   if (refusal == nullptr) return;
   Diagnostic warning = diagnostic(
       code::change_not_known, Position(),
@@ -59,9 +60,9 @@ void warn_of_half_upgrade(const Review& review, Decision& decision) {
 
 void warn_of_stranded_tenants(const Review& review, const FilesOfWrite& files, Decision& decision) {
   if (review.neighbour == nullptr) return;
-  const Finding* refusal = find_upgrade_refusal(review, decision);
+  const Finding* refusal = find_finding_that_refuses_tempo_3_upgrade(review, decision);
   if (refusal == nullptr) return;
-  const TempoFile running_config = files.in_object(TextFormat::config, Side::stored);
+  const TempoFile running_config = files.get_from_reviewed_object(TextFormat::config, Side::stored);
   const ReadConfig* config = running_config.config();
   if (config == nullptr || !files.is_same_installation(*config)) return;
   TempoFile overrides = files.in_neighbour(TextFormat::overrides);

@@ -30,8 +30,9 @@ namespace {
 // Returns the policy's limits on retention for this namespace, with their conflicts resolved. If no
 // default retention could meet all limits, a limit for a pattern such as "archive-*" applies only
 // to tenants that have an entry.
-std::vector<Limit> reconciled_retention_limits(const ConfigMapUnderRule& evaluation) {
-  return resolve_default_conflicts(evaluation.limits_here(evaluation.model.retention));
+std::vector<Limit> retention_limits_without_conflicts(const ConfigMapUnderRule& evaluation) {
+  return resolve_conflicts_over_default_retention(
+      evaluation.limits_here(evaluation.model.retention));
 }
 
 // Checks the two files against the policy's limits on retention, and adds the findings to
@@ -45,14 +46,14 @@ class InheritedRetentionChecker {
 
   // Checks the retentions if no second ConfigMap is fetched. Tempo's other file is then in the same
   // ConfigMap, or the caller has supplied it.
-  void check_without_neighbour(const FileChange& object_change) {
+  void check_with_files_at_hand(const FileChange& object_change) {
     // Only an update needs this check, because it can remove a tenant's entry, so that a retention
     // of 90 days drops to a default of 14 days. The rules miss that, because they look only at the
     // tenants in the new files.
     if (!evaluation_.was_selected) return;
     Effort& budget = evaluation_.readings.after.effort();
     const TempoFile other_file =
-        evaluation_.files.find(other_format(evaluation_.rule.format), Side::written);
+        evaluation_.files.find(other_tempo_file_format(evaluation_.rule.format), Side::written);
     const FileChange files = other_file.origin == TempoFile::Origin::setup
                                  ? object_change.with_unchanged_file(other_file)
                                  : object_change;
@@ -65,7 +66,7 @@ class InheritedRetentionChecker {
   void check_with_neighbour(Neighbour& neighbour, const FileChange& object_change) {
     if (!neighbour.stored.object().present()) return;
     fetched_format_ = neighbour.rule.format;
-    if (const auto files = evaluation_.files.complete_with_neighbour(object_change))
+    if (const auto files = evaluation_.files.add_file_from_neighbour(object_change))
       check_files(*files, neighbour.effort);
     if (neighbour.effort.is_spent()) neighbour.should_report_unread = true;
   }
@@ -76,19 +77,20 @@ class InheritedRetentionChecker {
     const auto& [stored_files, new_files] = files;
     const auto& model = evaluation_.model;
     // The budget is charged in advance with the estimated cost of the check.
-    if (!budget.spend(steps_of(stored_files.estimate_instructions(model) +
-                               new_files.estimate_instructions(model)),
+    if (!budget.spend(steps_of(stored_files.estimate_cpu_instructions(model) +
+                               new_files.estimate_cpu_instructions(model)),
                       retention_check_activity))
       return;
     const RetentionAndStorage before = stored_files.retention_and_storage(evaluation_.review.setup);
     const RetentionAndStorage after = new_files.retention_and_storage(evaluation_.review.setup);
-    if (!after.has_all_entries() || !evaluation_.files.is_same_installation(after.overrides_path))
+    if (!after.are_all_tenants_known() ||
+        !evaluation_.files.is_same_installation(after.overrides_path))
       return;
     key_ = new_files.file(evaluation_.rule.format).key;
     const RetentionChange change{.before = evaluation_.was_selected ? &before : nullptr,
                                  .after = after,
                                  .fetched = fetched_format_};
-    for (const Limit& limit : reconciled_retention_limits(evaluation_)) {
+    for (const Limit& limit : retention_limits_without_conflicts(evaluation_)) {
       if (!charge_for_retention_check(limit, after, model, budget)) return;
       check_inherited_retention(limit, change, [&](RetentionFinding violation) {
         return add_finding(limit.mode, std::move(violation));
@@ -108,7 +110,7 @@ class InheritedRetentionChecker {
     violation.diagnostic.tenant_name = violation.tenant;
     Finding finding{
         .mode = mode, .key = key_, .what = std::move(violation.diagnostic), .evidence = evidence};
-    const bool is_reported = remember_if_new(finding) &&
+    const bool is_reported = mark_reported_if_new(finding) &&
                              evaluation_.findings.add(std::move(finding), {.path = retention_path});
     // If the tenants come from a fetched ConfigMap, stop after one finding. The number of findings
     // must not reveal how many tenants that ConfigMap has.
@@ -117,7 +119,7 @@ class InheritedRetentionChecker {
   }
 
   // Returns false if an earlier finding has the same mode, code and tenant.
-  bool remember_if_new(const Finding& finding) {
+  bool mark_reported_if_new(const Finding& finding) {
     return reported_.emplace(finding.mode, finding.what.code, finding.what.tenant_name).second;
   }
 
@@ -134,12 +136,12 @@ class InheritedRetentionChecker {
 void note_inherited_retention(FilesOfWrite& files) {
   // The findings point at tenants' entries, so they are reported on the overrides file if the
   // object has one.
-  ConfigMapUnderRule* evaluation = files.find_evaluation(TextFormat::overrides);
-  if (evaluation == nullptr) evaluation = files.find_evaluation(TextFormat::config);
+  ConfigMapUnderRule* evaluation = files.find_rule_evaluation(TextFormat::overrides);
+  if (evaluation == nullptr) evaluation = files.find_rule_evaluation(TextFormat::config);
   if (evaluation == nullptr || !evaluation->judges_new() ||
       evaluation->limits_here(evaluation->model.retention).empty())
     return;
-  const FileChange change = files.in_object();
+  const FileChange change = files.get_from_reviewed_object();
   // Unchanged files can have only old violations. Skip them if the rule tolerates old errors.
   const bool is_all_tolerated =
       evaluation->was_selected && evaluation->has_ratchet() && change.before.is_same(change.after);
@@ -148,7 +150,7 @@ void note_inherited_retention(FilesOfWrite& files) {
   if (Neighbour* neighbour = evaluation->review.neighbour)
     checker.check_with_neighbour(*neighbour, change);
   else
-    checker.check_without_neighbour(change);
+    checker.check_with_files_at_hand(change);
 }
 
 }  // namespace tempo_admission::policy

@@ -51,18 +51,18 @@ bool is_entry_fully_known(const tempo::Tenant& entry) {
   return !entry.name_has_placeholder && entry.placeholders.empty() && entry.mistaken_paths.empty();
 }
 
-bool accepts_spans(const tempo::Tenant& entry) {
+bool has_positive_rate_and_burst(const tempo::Tenant& entry) {
   return has_positive_value(entry, rate_path) && has_positive_value(entry, burst_path);
 }
 
-Diagnostic make_lifted_cap_warning(const tempo::Tenant& entry, std::string hint = {}) {
+Diagnostic make_omitted_cap_warning(const tempo::Tenant& entry, std::string hint = {}) {
   Diagnostic warning = diagnostic(code::configmap_cap_lifted, entry.position,
                                   "omitted caps are unlimited", std::move(hint), entry.name);
   warning.tenant_name = entry.name;
   return warning;
 }
 
-bool is_lifted_cap_an_error(const ConfigMapUnderRule& config_map) {
+bool is_omitted_cap_an_error(const ConfigMapUnderRule& config_map) {
   return config_map.findings.collector().is_error(code::configmap_cap_lifted);
 }
 
@@ -71,7 +71,7 @@ bool is_lifted_cap_an_error(const ConfigMapUnderRule& config_map) {
 // an error, there is no exemption, because any user can set the operator's label.
 bool is_exempt_as_operator_managed(const ConfigMapUnderRule& config_map) {
   const auto manager = config_map.request.object.labels().find("app.kubernetes.io/managed-by");
-  return manager == "tempo-operator" && !is_lifted_cap_an_error(config_map);
+  return manager == "tempo-operator" && !is_omitted_cap_an_error(config_map);
 }
 
 class LiftedCapsChecker {
@@ -84,7 +84,7 @@ class LiftedCapsChecker {
 
   // Adds the omitted caps to the hint of each entry that is refused for a missing rate or burst.
   // The user can then fix both at once, instead of getting the warning at the next attempt.
-  void add_caps_to_refusal_hints() {
+  void add_omitted_caps_to_error_hints() {
     const auto refusals = config_map_.findings.refusals_with(code::overrides_no_rate_limit);
     if (refusals.empty()) return;
     Effort effort = config_map_.spare_effort();
@@ -93,11 +93,11 @@ class LiftedCapsChecker {
       const auto found = entries.find(refusal->tenant_name);
       if (found == entries.end() || !is_entry_fully_known(*found->second)) continue;
       const tempo::Tenant& entry = *found->second;
-      if (!charge_for_entry(entry, effort)) return;
-      const std::string settings =
-          format_cap_settings(entry, omitted_caps(entry, find_previous_entry(entry.name)));
+      if (!charge_budget_for_tenant_entry(entry, effort)) return;
+      const std::string settings = format_cap_settings(
+          entry, newly_omitted_cap_fields(entry, find_previous_entry(entry.name)));
       if (settings.empty() ||
-          config_map_.findings.collector().suppresses(make_lifted_cap_warning(entry)))
+          config_map_.findings.collector().suppresses(make_omitted_cap_warning(entry)))
         continue;
       // If the hint ends in YAML that the user will paste, no full stop may directly follow it.
       if (refusal->hint.ends_with('}')) refusal->hint += " in the entry";
@@ -105,7 +105,7 @@ class LiftedCapsChecker {
     }
   }
 
-  void report_lifted_caps() {
+  void warn_of_newly_omitted_caps() {
     Effort effort = config_map_.spare_effort();
     const std::vector<tempo::Tenant>& entries = new_file_.tenants().tenants;
     for (std::size_t index = 0; index < entries.size(); ++index) {
@@ -113,19 +113,21 @@ class LiftedCapsChecker {
       // Most updates keep the order of the entries.
       const bool is_at_same_index =
           index < stored_entries_.size() && stored_entries_[index].name == entry.name;
-      const std::vector<std::string_view> caps = omitted_caps(
+      const std::vector<std::string_view> caps = newly_omitted_cap_fields(
           entry, is_at_same_index ? &stored_entries_[index] : find_previous_entry(entry.name));
-      if (caps.empty() || !is_entry_fully_known(entry) || !accepts_spans(entry)) continue;
-      if (!charge_for_entry(entry, effort)) return handle_spent_budget(effort);
+      if (caps.empty() || !is_entry_fully_known(entry) || !has_positive_rate_and_burst(entry))
+        continue;
+      if (!charge_budget_for_tenant_entry(entry, effort)) return handle_spent_budget(effort);
       if (const std::string settings = format_cap_settings(entry, caps); !settings.empty())
         config_map_.findings.note(
             new_file_.text->key,
-            make_lifted_cap_warning(entry, "to keep Tempo's, set " + settings));
+            make_omitted_cap_warning(entry, "to keep Tempo's, set " + settings));
     }
   }
 
  private:
-  [[nodiscard]] bool charge_for_entry(const tempo::Tenant& entry, Effort& effort) const {
+  [[nodiscard]] bool charge_budget_for_tenant_entry(const tempo::Tenant& entry,
+                                                    Effort& effort) const {
     constexpr std::uint64_t instructions_per_entry = 20'000;
     return effort.spend(
         steps_for_limits(config_map_.rule.limits, {&entry, 1}) +
@@ -137,7 +139,7 @@ class LiftedCapsChecker {
   // padding the file with other tenants cannot hide the error. Otherwise the remaining entries are
   // skipped.
   void handle_spent_budget(const Effort& effort) {
-    if (is_lifted_cap_an_error(config_map_))
+    if (is_omitted_cap_an_error(config_map_))
       config_map_.findings.note(new_file_.text->key, yaml::too_costly(effort, {}));
     else
       config_map_.findings.leave_rest();
@@ -151,8 +153,8 @@ class LiftedCapsChecker {
     return found == stored_by_name_.end() ? nullptr : found->second;
   }
 
-  static std::vector<std::string_view> omitted_caps(const tempo::Tenant& entry,
-                                                    const tempo::Tenant* previous_entry) {
+  static std::vector<std::string_view> newly_omitted_cap_fields(
+      const tempo::Tenant& entry, const tempo::Tenant* previous_entry) {
     std::vector<std::string_view> caps;
     for (const std::string_view cap : built_in_caps)
       if (entry.field(cap) == nullptr &&
@@ -217,21 +219,21 @@ class LiftedCapsChecker {
 }  // namespace
 
 void warn_of_lifted_caps(FilesOfWrite& files) {
-  ConfigMapUnderRule* config_map = files.find_evaluation(TextFormat::overrides);
+  ConfigMapUnderRule* config_map = files.find_rule_evaluation(TextFormat::overrides);
   if (config_map == nullptr || !config_map->was_selected || !config_map->is_selected) return;
   if (is_exempt_as_operator_managed(*config_map)) return;
-  const TempoFile stored_file = files.in_object(TextFormat::overrides, Side::stored);
-  const TempoFile new_file = files.in_object(TextFormat::overrides, Side::written);
+  const TempoFile stored_file = files.get_from_reviewed_object(TextFormat::overrides, Side::stored);
+  const TempoFile new_file = files.get_from_reviewed_object(TextFormat::overrides, Side::written);
   if (new_file.text == nullptr || stored_file.has_same_text(new_file) || !new_file.is_usable())
     return;
   if (stored_file.is_unreadable() || stored_file.is_refused() ||
       stored_file.tenants().hides_tenants)
     return;
   LiftedCapsChecker checker(*config_map, stored_file, new_file);
-  checker.add_caps_to_refusal_hints();
+  checker.add_omitted_caps_to_error_hints();
   // Skip the warnings for a preflight copy (a trial ConfigMap). The real ConfigMap is written next,
   // and gets them then.
-  if (!config_map->review.is_of_copy) checker.report_lifted_caps();
+  if (!config_map->review.is_of_copy) checker.warn_of_newly_omitted_caps();
 }
 
 }  // namespace tempo_admission::policy

@@ -62,10 +62,10 @@ bool is_tenant_absent_from(const RetentionAndStorage& state, const LossCause& ca
 
 // Charges the estimated cost of comparing the files, and returns false if the budget does not
 // suffice.
-bool charge_for_loss_search(const FilePair& before, const FilePair& after, const Model& model,
-                            Effort& budget) {
+bool charge_budget_for_trace_loss_check(const FilePair& before, const FilePair& after,
+                                        const Model& model, Effort& budget) {
   const std::uint64_t cpu_instructions =
-      before.estimate_instructions(model) + after.estimate_instructions(model);
+      before.estimate_cpu_instructions(model) + after.estimate_cpu_instructions(model);
   return budget.spend(steps_of(cpu_instructions), "looking for lost traces");
 }
 
@@ -94,28 +94,29 @@ class UpdateComparison {
   // file (the neighbour) if that can confirm or rule out a loss.
   [[nodiscard]] std::vector<LossCause> find_causes() {
     if (before_.has_config() && !after_.has_config()) return {cause_for_removed_config()};
-    if (!charge_for_loss_search(before_, after_, review_.model, budget_for_stored_files_))
+    if (!charge_budget_for_trace_loss_check(before_, after_, review_.model,
+                                            budget_for_stored_files_))
       return {cause_for_oversized_files()};
     std::vector<LossCause> causes =
         find_loss_causes(object_alone_.before, object_alone_.after, review_.request.namespace_name);
-    const bool changes_path = add_changed_overrides_path(causes);
-    record_if_nothing_is_shortened(causes);
-    if (!changes_path && is_neighbour_worth_reading(causes))
-      causes = refine_with_neighbour(std::move(causes));
+    const bool changes_path = add_cause_if_overrides_path_changed(causes);
+    record_if_no_retention_is_shortened(causes);
+    if (!changes_path && can_neighbour_change_result(causes))
+      causes = recompute_causes_with_neighbour(std::move(causes));
     for (LossCause& cause : causes) {
-      cause.hidden = parts_to_hide(cause);
+      cause.hidden = loss_details_to_redact(cause);
       mark_if_known_retention_is_replaced(cause);
       if (is_harmless_undo(cause)) cause.evidence.add(Evidence::undo);
     }
-    add_losses_until_restart(causes);
-    add_loss_if_still_tempo_2(causes);
+    add_losses_that_last_until_pods_restart(causes);
+    add_loss_if_tempo_2_may_still_run(causes);
     return causes;
   }
 
  private:
   // Adds a cause if tempo.yaml gets another path for the overrides file, and returns whether it
   // added one. The review cannot verify what the pods mount at the new path.
-  bool add_changed_overrides_path(std::vector<LossCause>& causes) const {
+  bool add_cause_if_overrides_path_changed(std::vector<LossCause>& causes) const {
     const Setting& old_path = object_alone_.before.overrides_path;
     const Setting& new_path = object_alone_.after.overrides_path;
     const bool is_old_path_comparable = old_path.is_known() || old_path.has_variable;
@@ -148,7 +149,7 @@ class UpdateComparison {
 
   // If this update shortens no retention, saves that fact in the ConfigMap's annotation. A later
   // rollback of Tempo's other ConfigMap needs the fact in order to pass as harmless.
-  void record_if_nothing_is_shortened(const std::vector<LossCause>& causes) const {
+  void record_if_no_retention_is_shortened(const std::vector<LossCause>& causes) const {
     if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
       review_.history->record_no_retention_shortened();
   }
@@ -158,7 +159,7 @@ class UpdateComparison {
   // - It can settle an uncertain loss of retention.
   // - Its overrides can show that no tenant uses a shortened default. This counts only if the
   //   webhook would refuse a later harmful edit of those overrides (`is_guarded`).
-  [[nodiscard]] bool is_neighbour_worth_reading(const std::vector<LossCause>& causes) const {
+  [[nodiscard]] bool can_neighbour_change_result(const std::vector<LossCause>& causes) const {
     if (review_.neighbour == nullptr) return false;
     const bool may_refute = review_.neighbour->is_guarded && after_.has_config();
     return std::ranges::any_of(causes, [&](const LossCause& cause) {
@@ -168,14 +169,14 @@ class UpdateComparison {
 
   // Repeats the comparison with both of Tempo's files, one of them from the fetched ConfigMap, and
   // merges the results. Returns `causes_alone` unchanged if that ConfigMap cannot be used.
-  std::vector<LossCause> refine_with_neighbour(std::vector<LossCause> causes_alone) {
+  std::vector<LossCause> recompute_causes_with_neighbour(std::vector<LossCause> causes_alone) {
     Neighbour& neighbour = *review_.neighbour;
     if (after_.has_config() && !files_.is_same_installation(object_alone_.after.overrides_path))
       return causes_alone;
-    const auto both_files = files_.complete_with_neighbour({.before = before_, .after = after_});
+    const auto both_files = files_.add_file_from_neighbour({.before = before_, .after = after_});
     if (!both_files) return causes_alone;
-    if (!charge_for_loss_search(both_files->before, both_files->after, review_.model,
-                                neighbour.effort)) {
+    if (!charge_budget_for_trace_loss_check(both_files->before, both_files->after, review_.model,
+                                            neighbour.effort)) {
       // This flag makes the response mention that the fetched ConfigMap was not read.
       neighbour.should_report_unread = true;
       return causes_alone;
@@ -184,7 +185,7 @@ class UpdateComparison {
     // Check again that the two ConfigMaps belong together. That depends on tempo.yaml, which may
     // have been read only now.
     if (!files_.is_same_installation(states.after.overrides_path)) return causes_alone;
-    return merge_neighbour_causes(
+    return merge_single_and_both_file_causes(
         std::move(causes_alone),
         find_loss_causes(states.before, states.after, review_.request.namespace_name),
         neighbour.is_guarded ? NeighbourTrust::guarded : NeighbourTrust::unguarded);
@@ -192,8 +193,9 @@ class UpdateComparison {
 
   // Returns which details of the loss (old value, new value, tenant name) are known only from the
   // fetched ConfigMap.
-  [[nodiscard]] LossCause::Hidden parts_known_only_from_neighbour(const LossCause& cause) const {
-    if (!cause.is_revealed_by_neighbour()) return LossCause::Hidden();
+  [[nodiscard]] LossCause::HiddenDetails details_known_only_from_neighbour(
+      const LossCause& cause) const {
+    if (!cause.is_found_via_fetched_config_map()) return LossCause::HiddenDetails();
     const TextFormat neighbours_file =
         after_.has_config() ? TextFormat::overrides : TextFormat::config;
     const auto file_that_sets = [](const Setting& setting) {
@@ -208,8 +210,8 @@ class UpdateComparison {
 
   // Returns which details of the loss must be kept out of messages. They come from a fetched
   // ConfigMap, which the user may have no right to read.
-  [[nodiscard]] LossCause::Hidden parts_to_hide(const LossCause& cause) const {
-    const LossCause::Hidden from_neighbour = parts_known_only_from_neighbour(cause);
+  [[nodiscard]] LossCause::HiddenDetails loss_details_to_redact(const LossCause& cause) const {
+    const LossCause::HiddenDetails from_neighbour = details_known_only_from_neighbour(cause);
     if (!review_.is_of_copy) return from_neighbour;
     // A preflight copy is compared with the real ConfigMap, which was fetched too. So the old
     // values are hidden as well.
@@ -232,7 +234,7 @@ class UpdateComparison {
   // loss only warns.
   [[nodiscard]] bool is_harmless_undo(const LossCause& cause) const {
     if (review_.history == nullptr || !review_.history->is_undo()) return false;
-    const bool has_all_files = after_.has_config() && object_alone_.after.has_all_entries();
+    const bool has_all_files = after_.has_config() && object_alone_.after.are_all_tenants_known();
     const bool is_set_in_reviewed_entry =
         !after_.has_config() && cause.after->origin == Setting::Origin::tenant;
     const bool depends_on_neighbour =
@@ -240,7 +242,7 @@ class UpdateComparison {
     if (!depends_on_neighbour) return true;
     // The undo restores the old retention only if Tempo's other ConfigMap has not shortened it
     // since.
-    return review_.history->neighbour_has_shortened_nothing() &&
+    return review_.history->is_retention_kept_by_neighbour() &&
            files_.is_same_installation(
                (with_neighbour_ ? *with_neighbour_ : object_alone_).after.overrides_path);
   }
@@ -248,7 +250,7 @@ class UpdateComparison {
   // Running pods reload the overrides at once, but read tempo.yaml only at startup. If an update
   // changes both files, they run with the old tempo.yaml and the new overrides for a while. This
   // adds the losses of that interim state to the lasting losses in `causes`.
-  void add_losses_until_restart(std::vector<LossCause>& causes) {
+  void add_losses_that_last_until_pods_restart(std::vector<LossCause>& causes) {
     const FilePair interim_files = before_.with_file(after_.overrides);
     if (!before_.has_config() || interim_files.is_same(before_) || interim_files.is_same(after_) ||
         interim_files.is_refused())
@@ -277,14 +279,15 @@ class UpdateComparison {
   // Adds a possible loss if the update moves the retention to Tempo 3's field, but Tempo 2 may
   // still be running because there is no version label. Tempo 2 ignores that field, and reads only
   // the section `compactor`. Does nothing if the update has other losses.
-  void add_loss_if_still_tempo_2(std::vector<LossCause>& causes) {
+  void add_loss_if_tempo_2_may_still_run(std::vector<LossCause>& causes) {
     const auto is_in_compactor_section = [](const RetentionAndStorage& state) {
       const Setting& global_retention = state.of_process;
       return global_retention.field.starts_with("compactor.");
     };
     const bool moves_retention = is_in_compactor_section(object_alone_.before) &&
                                  !is_in_compactor_section(object_alone_.after);
-    if (!causes.empty() || !moves_retention || !after_.may_be_read_by(tempo::Version::v2_10))
+    if (!causes.empty() || !moves_retention ||
+        !after_.may_be_loaded_by_tempo_version(tempo::Version::v2_10))
       return;
     causes = find_loss_causes(
         object_alone_.before,
@@ -293,7 +296,7 @@ class UpdateComparison {
     for (LossCause& cause : causes) {
       cause.missing = "without a version label, Tempo 2 may still read this file";
       cause.is_only_in_tempo_2 = true;
-      cause.hidden = parts_to_hide(cause);
+      cause.hidden = loss_details_to_redact(cause);
     }
   }
 
@@ -312,7 +315,7 @@ class UpdateComparison {
 // Returns `evaluation` if the stored ConfigMap is known to be Tempo's, and null otherwise. It is
 // known to be Tempo's if the rule selected it, or if it was recognized by its files although it
 // lacks Tempo's label.
-ConfigMapUnderRule* comparable_or_null(ConfigMapUnderRule* evaluation) {
+ConfigMapUnderRule* keep_if_stored_object_belongs_to_tempo(ConfigMapUnderRule* evaluation) {
   return evaluation != nullptr && (evaluation->was_selected || evaluation->is_unlabelled)
              ? evaluation
              : nullptr;
@@ -323,10 +326,10 @@ bool needs_loss_check(const ConfigMapUnderRule& config_map) {
          config_map.model.loss_mode != Mode::off;
 }
 
-FileChange comparable_files(const FilesOfWrite& files) {
-  FileChange change = files.in_object();
+FileChange select_files_to_compare(const FilesOfWrite& files) {
+  FileChange change = files.get_from_reviewed_object();
   for (const TextFormat format : {TextFormat::config, TextFormat::overrides})
-    if (comparable_or_null(files.find_evaluation(format)) == nullptr)
+    if (keep_if_stored_object_belongs_to_tempo(files.find_rule_evaluation(format)) == nullptr)
       change = change.with_unchanged_file({.format = format});
   // Treat a file as unchanged if it cannot be compared, so that the losses from the other file are
   // still found. That applies to an unreadable file, and to a newly added tempo.yaml.
@@ -345,7 +348,7 @@ bool is_storage_backend_path(std::string_view path) {
 }
 
 // Returns the errors for which the write is refused even if its losses are confirmed.
-std::vector<const Diagnostic*> collect_other_errors(
+std::vector<const Diagnostic*> collect_errors_unrelated_to_losses(
     std::span<ConfigMapUnderRule* const> evaluations, const FilePair& new_files) {
   std::vector<const Diagnostic*> errors;
   for (const ConfigMapUnderRule* evaluation : evaluations)
@@ -375,8 +378,8 @@ void drop_losses_from_invalid_values(const std::vector<const Diagnostic*>& error
 // Drops the uncertain losses from removing the entries of other teams' tenants. A rule can forbid a
 // namespace to have such entries, so removing one obeys the policy. This applies only to rules
 // whose mode is at least as strict as the policy's `lossMode`.
-void drop_uncertain_foreign_losses(std::span<ConfigMapUnderRule* const> evaluations,
-                                   std::vector<LossCause>& causes) {
+void drop_uncertain_losses_of_other_teams_tenants(std::span<ConfigMapUnderRule* const> evaluations,
+                                                  std::vector<LossCause>& causes) {
   for (const ConfigMapUnderRule* evaluation : evaluations) {
     if (evaluation->rule.mode < evaluation->model.loss_mode) continue;
     std::erase_if(causes, [&](const LossCause& cause) {
@@ -409,7 +412,7 @@ ChangeContext build_change_context(const Review& review,
 }
 
 // Returns whether the overrides file was read, from the reviewed or the fetched ConfigMap.
-bool sees_all_entries(const FilePair& files, const ConfigMapUnderRule& config_map) {
+bool was_overrides_file_read(const FilePair& files, const ConfigMapUnderRule& config_map) {
   const Neighbour* neighbour = config_map.review.neighbour;
   return files.overrides.is_present() ||
          (neighbour != nullptr && neighbour->stored.object().present() &&
@@ -420,25 +423,25 @@ bool sees_all_entries(const FilePair& files, const ConfigMapUnderRule& config_ma
 
 void note_lost_traces(const FilesOfWrite& files) {
   ConfigMapUnderRule* config_evaluation =
-      comparable_or_null(files.find_evaluation(TextFormat::config));
+      keep_if_stored_object_belongs_to_tempo(files.find_rule_evaluation(TextFormat::config));
   ConfigMapUnderRule* overrides_evaluation =
-      comparable_or_null(files.find_evaluation(TextFormat::overrides));
+      keep_if_stored_object_belongs_to_tempo(files.find_rule_evaluation(TextFormat::overrides));
   ConfigMapUnderRule* primary =
       config_evaluation != nullptr ? config_evaluation : overrides_evaluation;
   if (primary == nullptr || !needs_loss_check(*primary)) return;
-  const auto [before, after] = comparable_files(files);
+  const auto [before, after] = select_files_to_compare(files);
   if (before.is_same(after)) return;
   UpdateComparison comparison(*primary, before, after);
   std::vector<LossCause> causes = comparison.find_causes();
-  const auto errors = collect_other_errors(files.evaluations(), after);
+  const auto errors = collect_errors_unrelated_to_losses(files.evaluations(), after);
   drop_losses_from_invalid_values(errors, causes);
-  drop_uncertain_foreign_losses(files.evaluations(), causes);
+  drop_uncertain_losses_of_other_teams_tenants(files.evaluations(), causes);
   if (causes.empty()) return;
   // Tempo can refuse a readable file, for example for one unknown field. No traces are lost until
   // the file is fixed, so a warning describes the losses only as possible.
-  if (after.is_refused()) downgrade_if_losses_only_warn(causes, primary->model);
+  if (after.is_refused()) mark_uncertain_unless_policy_refuses_losses(causes, primary->model);
   ChangeContext context = build_change_context(primary->review, errors);
-  context.sees_all_entries = sees_all_entries(after, *primary);
+  context.was_overrides_file_read = was_overrides_file_read(after, *primary);
   RemovalDigests removals(before.overrides.tenants(), after.overrides.tenants());
   if (!after.has_config()) context.removals = &removals;
   for (Loss& loss : build_loss_findings(primary->model, context, std::move(causes))) {

@@ -68,17 +68,17 @@ std::string scan_command_hint(const Review& review) {
 
 // Returns whether the warning says that a tenant's entry does not inherit the defaults, and those
 // defaults are in a fetched tempo.yaml.
-bool is_about_lost_defaults(const Review& review, const Diagnostic& warning) {
+bool is_about_defaults_not_inherited(const Review& review, const Diagnostic& warning) {
   return warning.code == code::configmap_defaults_lost.code && has_config_elsewhere(review);
 }
 
 // Replaces the warning's text with generic wording, so that it cannot quote the fetched ConfigMap.
 // A tenant in that ConfigMap is identified only by its line number.
-void redact_neighbour_details(const Review& review, Diagnostic& warning) {
+void redact_details_of_neighbour(const Review& review, Diagnostic& warning) {
   const std::string quoted_name = in_quotes(review.neighbour->name);
   warning.message = meaning_of(warning);
   warning.hint = advice_for(warning.detail);
-  if (warning.hint.empty() && is_about_lost_defaults(review, warning)) {
+  if (warning.hint.empty() && is_about_defaults_not_inherited(review, warning)) {
     warning.message = "the entry does not inherit overrides.defaults";
     warning.hint = "copy those settings, such as processors, into the entry";
   }
@@ -98,7 +98,7 @@ void redact_neighbour_details(const Review& review, Diagnostic& warning) {
 }
 
 // Marks the warnings that the stored file had too, and puts the new ones first.
-Diagnostics mark_old_warnings(Diagnostics warnings, const Diagnostics& stored_warnings) {
+Diagnostics mark_preexisting_warnings(Diagnostics warnings, const Diagnostics& stored_warnings) {
   std::set<std::string> stored_identities;
   for (const Diagnostic& warning : stored_warnings)
     stored_identities.insert(identity_across_states(warning));
@@ -110,8 +110,8 @@ Diagnostics mark_old_warnings(Diagnostics warnings, const Diagnostics& stored_wa
 
 // Reports the first few warnings. The user is not told how many were omitted or suppressed, because
 // that would reveal how many tenants the fetched ConfigMap has.
-void report_neighbour_warnings(Diagnostics warnings, const TempoFile& new_file,
-                               ConfigMapUnderRule& config_map) {
+void report_redacted_cross_file_warnings(Diagnostics warnings, const TempoFile& new_file,
+                                         ConfigMapUnderRule& config_map) {
   constexpr std::size_t max_neighbour_warnings = 20;
   std::size_t reported_count = 0;
   std::set<std::tuple<std::string, Detail, bool>> reported_kinds;
@@ -122,7 +122,7 @@ void report_neighbour_warnings(Diagnostics warnings, const TempoFile& new_file,
         !reported_kinds.emplace(warning.code, warning.detail, warning.is_old).second;
     if (is_repeat && !has_config_elsewhere(config_map.review)) continue;
     if (reported_count++ == max_neighbour_warnings) return;
-    redact_neighbour_details(config_map.review, warning);
+    redact_details_of_neighbour(config_map.review, warning);
     // `Evidence::advice` keeps the finding a warning, whatever the rule's mode is.
     config_map.findings.note(new_file.text->key, std::move(warning),
                              {Evidence::advice, Evidence::fetched_file});
@@ -134,7 +134,8 @@ void report_neighbour_warnings(Diagnostics warnings, const TempoFile& new_file,
 // If the write changes the file, checks it together with Tempo's other file in the fetched
 // ConfigMap.
 void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files) {
-  ConfigMapUnderRule* evaluation = files.find_evaluation(other_format(neighbour.rule.format));
+  ConfigMapUnderRule* evaluation =
+      files.find_rule_evaluation(other_tempo_file_format(neighbour.rule.format));
   if (evaluation == nullptr || !evaluation->is_selected) return;
   ConfigMapUnderRule& config_map = *evaluation;
   // A preflight copy is a trial ConfigMap that shows whether the real write would be refused. If
@@ -142,7 +143,7 @@ void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files
   // write follows, so the warnings about entries that lack the defaults are given now.
   const bool is_copy = config_map.review.is_of_copy;
   if (is_copy && config_map.findings.refusals().empty()) return;
-  const auto [before, after] = files.in_object();
+  const auto [before, after] = files.get_from_reviewed_object();
   const TempoFile& new_file = after.file(config_map.rule.format);
   const TempoFile& stored_file = before.file(config_map.rule.format);
   if (!new_file.is_present() || stored_file.has_same_text(new_file)) return;
@@ -150,14 +151,14 @@ void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files
   if (!fetched.is_present()) return;
   Diagnostics warnings = check_file_pair(after.with_file(fetched), config_map);
   std::erase_if(warnings, [&](const Diagnostic& warning) {
-    return is_copy && !is_about_lost_defaults(config_map.review, warning);
+    return is_copy && !is_about_defaults_not_inherited(config_map.review, warning);
   });
   if (!warnings.empty() && stored_file.is_present())
-    warnings = mark_old_warnings(std::move(warnings),
-                                 check_file_pair(before.with_file(fetched), config_map));
+    warnings = mark_preexisting_warnings(std::move(warnings),
+                                         check_file_pair(before.with_file(fetched), config_map));
   // If the checks ran out of CPU budget, their result is incomplete and is dropped.
   if (neighbour.effort.is_spent()) return;
-  report_neighbour_warnings(std::move(warnings), new_file, config_map);
+  report_redacted_cross_file_warnings(std::move(warnings), new_file, config_map);
 }
 
 void replace_advice_to_scan(const Review& review, Decision& decision) {

@@ -37,8 +37,8 @@ namespace {
 
 // Clears the tenants' entries unless all of them are known, because the check of tempo.yaml must
 // not rely on a partial list.
-void drop_entries_unless_complete(tempo::Retentions& retentions, const Setup& setup) {
-  if (retentions.has_all_entries()) return;
+void clear_tenant_entries_unless_all_known(tempo::Retentions& retentions, const Setup& setup) {
+  if (retentions.are_all_tenants_known()) return;
   retentions.blocks.clear();
   // If the caller knows that Tempo's overrides file is empty, the empty list is complete.
   if (!setup.files_without_tenants.empty()) retentions.unknown_tenants = tempo::Setting();
@@ -61,10 +61,10 @@ std::optional<tempo::Retentions> compute_retentions(const TempoFile& checked_fil
   const bool checks_config = checked_file.format == TextFormat::config;
   if (checks_config) sources.overrides_name = counterpart.key;
   const Setup& setup = config_map.review.setup;
-  const auto steps = steps_of(estimate_retention_instructions(sources.overrides, setup));
+  const auto steps = steps_of(estimate_retention_cpu_cost(sources.overrides, setup));
   if (!checked_file.readings->effort().spend(steps, retention_check_activity)) return std::nullopt;
   tempo::Retentions retentions = effective_config(std::move(sources), setup).retentions();
-  if (checks_config) drop_entries_unless_complete(retentions, setup);
+  if (checks_config) clear_tenant_entries_unless_all_known(retentions, setup);
   return retentions;
 }
 
@@ -104,7 +104,7 @@ class RetentionLimitReporter {
                        "overrides", Position()),
                    .is_old = is_unchanged});
     check_retention(limit_, format, retentions, stored, [this](RetentionFinding violation) {
-      if (!is_needless_advice(violation)) add_finding(std::move(violation));
+      if (!is_superseded_by_check_of_both_files(violation)) add_finding(std::move(violation));
       return true;  // The budget has already been charged for every tenant.
     });
   }
@@ -112,17 +112,17 @@ class RetentionLimitReporter {
   // Returns whether to drop a warning such as "tenant 'a' inherits an unknown retention". It is
   // needless if the webhook has fetched the ConfigMap with Tempo's other file, because a later
   // check of both files gives the real answer.
-  [[nodiscard]] bool is_needless_advice(const RetentionFinding& violation) const {
+  [[nodiscard]] bool is_superseded_by_check_of_both_files(const RetentionFinding& violation) const {
     const Neighbour* neighbour = config_map_.review.neighbour;
     return violation.is_advice && neighbour != nullptr && neighbour->stored.object().present();
   }
 
-  [[nodiscard]] bool is_improved(const RetentionFinding& violation) const {
+  [[nodiscard]] bool does_write_improve_tenant(const RetentionFinding& violation) const {
     if (improvements_ == nullptr) return false;
     if (violation.is_closer_to_limit)
       return improvements_->only_improves(violation.tenant, limit_.mode);
     return !violation.is_old && violation.diagnostic.code == code::tenants_above_maximum.code &&
-           improvements_->is_throttled_by_first_entry(violation.tenant, limit_.mode);
+           improvements_->is_tenant_throttled_by_new_entry(violation.tenant, limit_.mode);
   }
 
   // Adds the finding with the flags (`Evidence`) that decide whether it refuses the write. A merely
@@ -140,7 +140,7 @@ class RetentionLimitReporter {
         is_short_default ? RetentionSource::both_files : RetentionSource::written_file;
     if (!violation.is_old && !violation.is_advice)
       evidence.add(evidence_of_undo(config_map_, violation.diagnostic, source));
-    evidence.add(evidence_if(is_improved(violation), Evidence::improved));
+    evidence.add(evidence_if(does_write_improve_tenant(violation), Evidence::improved));
     if (improvements_ != nullptr && !violation.is_old)
       improvements_->advise_on_wildcard_throttle(violation.diagnostic, limit_.mode);
     Finding finding{.mode = limit_.mode,
@@ -176,7 +176,8 @@ void check_file_retention(ConfigMapUnderRule& config_map, const ConfigMapText& t
   auto limits_of_namespace = config_map.limits_here(config_map.model.retention);
   // Tenants without an entry share one default retention, which cannot meet contradictory limits
   // such as "at least 365d for archive-*" and "at most 30d". Exempt the default from some of them.
-  const std::vector<Limit> limits = resolve_default_conflicts(std::move(limits_of_namespace));
+  const std::vector<Limit> limits =
+      resolve_conflicts_over_default_retention(std::move(limits_of_namespace));
   std::optional<Improvements> improvements;
   if (stored_text != nullptr && file.format == TextFormat::overrides)
     improvements.emplace(config_map, config_map.read_stored(*stored_text), file.tenants());
@@ -204,7 +205,7 @@ EvidenceSet evidence_of_undo(const ConfigMapUnderRule& config_map, const Diagnos
   if (!evidence.has(Evidence::undo)) return evidence;
   return evidence_if(source == RetentionSource::written_file ||
                          config_map.review.neighbour == nullptr ||
-                         config_map.review.history->neighbour_has_shortened_nothing(),
+                         config_map.review.history->is_retention_kept_by_neighbour(),
                      Evidence::undo);
 }
 

@@ -41,7 +41,7 @@ constexpr std::string_view all_without_entry = "*";
 
 const Setting& default_retention_of(const tempo::Retentions& retentions) {
   const TenantBlock* const no_entry = nullptr;
-  return retentions.retention_for_block(no_entry);
+  return retentions.retention_for_tenant_entry(no_entry);
 }
 
 bool has_entry_for(std::string_view tenant, const tempo::Retentions& retentions) {
@@ -50,7 +50,7 @@ bool has_entry_for(std::string_view tenant, const tempo::Retentions& retentions)
 
 // Returns whether tempo.yaml sets the retention. `field` is the path in tempo.yaml, and is empty
 // for a value from the overrides file.
-bool comes_from_config(const Setting& retention) {
+bool is_set_by_tempo_yaml(const Setting& retention) {
   return !retention.field.empty();
 }
 
@@ -78,7 +78,7 @@ std::string format_retention_duration(const Setting& retention, const tempo::Fie
 std::string describe_retention_source(const Setting& retention) {
   if (!retention.flag.empty()) return ", by the flag -" + std::string(retention.flag);
   if (retention.number == infinite_retention) return ", because compaction is disabled";
-  if (!comes_from_config(retention)) return std::string();
+  if (!is_set_by_tempo_yaml(retention)) return std::string();
   return (retention.position.known() ? ", by " : ", by the default of ") +
          std::string(retention.field);
 }
@@ -134,12 +134,12 @@ bool has_glob_wildcard(const std::string& glob) {
   return glob.find_first_of("*?") != std::string::npos;
 }
 
-bool is_general_limit(const Limit& limit) {
+bool applies_to_all_tenants(const Limit& limit) {
   return limit.tenants.empty();
 }
 
-bool is_general_or_lists_wildcard(const Limit& limit) {
-  return is_general_limit(limit) || is_one_of(all_without_entry, limit.tenants);
+bool is_for_all_tenants_or_wildcard(const Limit& limit) {
+  return applies_to_all_tenants(limit) || is_one_of(all_without_entry, limit.tenants);
 }
 
 bool has_min_above_max_of(const Limit& limit, const Limit& other) {
@@ -150,20 +150,20 @@ bool has_min_above_max_of(const Limit& limit, const Limit& other) {
 // A pattern such as "archive-*" also matches tenants without an entry, which get the default
 // retention. But no default can be both "at least 90d" for "archive-*" and "at most 30d" for the
 // rest.
-void narrow_conflicting_patterns(const std::vector<Limit>& other_limits,
-                                 std::vector<Limit>& limits) {
+void restrict_conflicting_limits_to_tenants_with_entries(const std::vector<Limit>& other_limits,
+                                                         std::vector<Limit>& limits) {
   for (Limit& limit : limits) {
     // Only a limit whose mode is at least as strict can narrow this one.
     const auto must_yield_to = [&](const Limit& other) {
       return other.mode >= limit.mode &&
              (has_min_above_max_of(limit, other) || has_min_above_max_of(other, limit));
     };
-    if (!is_general_or_lists_wildcard(limit) && std::ranges::any_of(other_limits, must_yield_to))
+    if (!is_for_all_tenants_or_wildcard(limit) && std::ranges::any_of(other_limits, must_yield_to))
       limit.is_for_listed_tenants = true;  // "Listed" means listed in the overrides file.
   }
 }
 
-bool has_narrowed_patterns(const Limit& limit) {
+bool applies_only_to_tenants_with_entries(const Limit& limit) {
   return limit.is_for_listed_tenants;
 }
 
@@ -171,8 +171,9 @@ bool has_narrowed_patterns(const Limit& limit) {
 // such as `tenants: [audit]`, does not constrain the default, because those tenants can be given
 // entries.
 bool limit_applies_to_default(const Limit& limit) {
-  return !matches_any(limit.except, all_without_entry) && !has_narrowed_patterns(limit) &&
-         (is_general_limit(limit) || std::ranges::any_of(limit.tenants, has_glob_wildcard));
+  return !matches_any(limit.except, all_without_entry) &&
+         !applies_only_to_tenants_with_entries(limit) &&
+         (applies_to_all_tenants(limit) || std::ranges::any_of(limit.tenants, has_glob_wildcard));
 }
 
 // Returns the tenants that the limit lists by their exact names, and that have no entry.
@@ -190,7 +191,7 @@ std::vector<std::string_view> listed_tenants_without_entry(const Limit& limit,
 bool was_violated_before(const Limit& limit, std::string_view tenant, const Setting& retention,
                          const tempo::Retentions* stored) {
   if (stored == nullptr || !stored->retention_of(tenant).is_same(retention)) return false;
-  if (!has_narrowed_patterns(limit)) return true;
+  if (!applies_only_to_tenants_with_entries(limit)) return true;
   // This limit applies only to tenants that have an entry, or that it lists by exact name. The
   // violation is old only if the tenant was one of those before the write.
   return has_entry_for(tenant, *stored) || is_one_of(tenant, limit.tenants);
@@ -205,7 +206,8 @@ bool has_moved_toward_limit(const Limit& limit, std::string_view tenant, const S
          (is_too_long ? retention.number < before.number : retention.number > before.number);
 }
 
-std::string format_tenant_subject(std::string_view tenant, const tempo::Retentions& retentions) {
+std::string format_message_start_for_tenant(std::string_view tenant,
+                                            const tempo::Retentions& retentions) {
   if (tenant == all_without_entry) return "tenants without overrides keep";
   return "tenant " + in_quotes(tenant) +
          (has_entry_for(tenant, retentions) ? " keeps" : " has no entry, and keeps");
@@ -221,7 +223,8 @@ std::string hint_to_set_retention(std::string_view tenant, const tempo::Retentio
 
 // Wraps `report` so that each message also says whether the limit is only for some namespaces. The
 // result borrows both arguments.
-RetentionReporter wrap_to_append_scope(const Limit& limit, const RetentionReporter& report) {
+RetentionReporter make_reporter_that_appends_limit_scope(const Limit& limit,
+                                                         const RetentionReporter& report) {
   return [&](RetentionFinding finding) {
     add_scope_of_bound(limit, finding.tenant, finding.diagnostic);
     return report(std::move(finding));
@@ -237,19 +240,20 @@ class RetentionCheck {
         retentions_(retentions),
         default_retention_(default_retention_of(retentions)),
         stored_(stored),
-        report_(wrap_to_append_scope(limit, report)) {}
+        report_(make_reporter_that_appends_limit_scope(limit, report)) {}
 
   // Checks the retention that tempo.yaml gives to the tenants without an entry.
   void check_config() const {
-    if (!comes_from_config(default_retention_)) return;  // The entry "*" sets their retention.
+    if (!is_set_by_tempo_yaml(default_retention_)) return;  // The entry "*" sets their retention.
     // Leave a limit for specific tenants, such as "archive-*", to check_overrides(), because their
     // entries can satisfy it.
-    const bool may_have_entries = !retentions_.has_all_entries() || !retentions_.blocks.empty();
-    if (!is_general_limit(limit_) && may_have_entries) return;
+    const bool may_have_entries =
+        !retentions_.are_all_tenants_known() || !retentions_.blocks.empty();
+    if (!applies_to_all_tenants(limit_) && may_have_entries) return;
     if (!limit_applies_to_default(limit_))
       return check_named_tenants_without_entry(default_retention_.position);
     check_default_in_config();
-    if (!retentions_.has_all_entries()) warn_of_global_retention();
+    if (!retentions_.are_all_tenants_known()) warn_if_global_retention_breaks_limit();
   }
 
   // Checks each entry of the overrides file, and then the tenants without an entry. Those are
@@ -268,7 +272,7 @@ class RetentionCheck {
       return check_named_tenants_without_entry(wildcard != nullptr ? wildcard->position
                                                                    : Position());
     // If the entry "*" exists, the loop has already checked the tenants without an entry.
-    if (wildcard == nullptr && !is_general_limit(limit_))
+    if (wildcard == nullptr && !applies_to_all_tenants(limit_))
       check_entry({.tenant = all_without_entry});
   }
 
@@ -278,7 +282,7 @@ class RetentionCheck {
   }
   [[nodiscard]] const Setting& global_retention() const { return retentions_.of_process; }
 
-  [[nodiscard]] bool supplies_default(const Setting& setting) const {
+  [[nodiscard]] bool is_source_of_default_retention(const Setting& setting) const {
     return is_same_setting_object(setting, default_retention_);
   }
 
@@ -294,9 +298,10 @@ class RetentionCheck {
   // default with its entry "*". The violation is reported anyway, because no other review would
   // catch it.
   void check_default_in_config() const {
-    auto violation = retention_violation(limit_, default_retention_, format_default_subject());
+    auto violation =
+        retention_violation(limit_, default_retention_, format_message_start_for_default());
     if (!violation) return;
-    if (!retentions_.has_all_entries())
+    if (!retentions_.are_all_tenants_known())
       end_hint_with(*violation,
                     "change it here, even if the overrides give every tenant another retention");
     report_({.diagnostic = *std::move(violation),
@@ -307,9 +312,9 @@ class RetentionCheck {
 
   // Returns the start of a message about the default retention. It mentions no tenant, because the
   // overrides may be in a Secret or another ConfigMap.
-  [[nodiscard]] std::string format_default_subject() const {
+  [[nodiscard]] std::string format_message_start_for_default() const {
     if (is_compactor_disabled()) return "all tenants keep";
-    if (supplies_default(global_retention()))
+    if (is_source_of_default_retention(global_retention()))
       return "tenants without a retention of their own keep";
     return "tenants without overrides keep";
   }
@@ -318,8 +323,8 @@ class RetentionCheck {
   // another retention. The global retention still applies to a tenant whose entry sets none,
   // because an entry does not inherit overrides.defaults. The entries are unknown here, so such a
   // tenant may exist.
-  void warn_of_global_retention() const {
-    if (supplies_default(global_retention()) || is_compactor_disabled()) return;
+  void warn_if_global_retention_breaks_limit() const {
+    if (is_source_of_default_retention(global_retention()) || is_compactor_disabled()) return;
     auto violation = retention_violation(limit_, global_retention(),
                                          "a tenant whose overrides set no retention would keep");
     if (!violation) return;
@@ -339,7 +344,7 @@ class RetentionCheck {
     // separately. A retention that meets them also meets an exception that only raises the maximum,
     // such as "the tenant 'audit' may keep 365d".
     const bool only_allows_more = limit_.is_exception && !limit_.min;
-    if (is_general_limit(limit_) || only_allows_more) return std::nullopt;
+    if (applies_to_all_tenants(limit_) || only_allows_more) return std::nullopt;
     Diagnostic warning =
         tenant_fault(code::tenants_required_field,
                      subject + " traces for a time that is not known: " + retention.missing,
@@ -359,8 +364,9 @@ class RetentionCheck {
     const bool is_inherited = !entry.retention || is_overruled;
     // If the default breaks a limit on all tenants, that is reported once, where the default is
     // set.
-    if (is_inherited && supplies_default(retention) && is_general_limit(limit_)) return true;
-    const std::string subject = format_tenant_subject(entry.tenant, retentions_);
+    if (is_inherited && is_source_of_default_retention(retention) && applies_to_all_tenants(limit_))
+      return true;
+    const std::string subject = format_message_start_for_tenant(entry.tenant, retentions_);
     auto violation = retention_violation(limit_, retention, subject);
     const bool inherits_unknown = !violation && is_inherited && !retention.is_known();
     if (inherits_unknown) violation = unknown_retention_warning(retention, subject);
@@ -399,11 +405,11 @@ class InheritanceCheck {
         before_(change.before),
         after_(change.after),
         fetched_file_(change.fetched),
-        report_(wrap_to_append_scope(limit, report)) {}
+        report_(make_reporter_that_appends_limit_scope(limit, report)) {}
 
   void check_tenants() const {
-    for (const std::string_view tenant : limited_tenants()) {
-      if (!comes_from_config(after_.retention_of(tenant))) continue;
+    for (const std::string_view tenant : tenants_subject_to_limit()) {
+      if (!is_set_by_tempo_yaml(after_.retention_of(tenant))) continue;
       const bool wants_more = report(tenant, find_violation(tenant));
       if (!wants_more) return;
     }
@@ -413,7 +419,7 @@ class InheritanceCheck {
  private:
   // Returns the tenants to which the limit applies, including "*" if it applies to the default
   // retention.
-  [[nodiscard]] std::vector<std::string_view> limited_tenants() const {
+  [[nodiscard]] std::vector<std::string_view> tenants_subject_to_limit() const {
     std::vector<std::string_view> tenants = listed_tenants_without_entry(limit_, after_);
     if (limit_applies_to_default(limit_)) tenants.push_back(all_without_entry);
     for (const TenantBlock& entry : after_.blocks)
@@ -440,11 +446,12 @@ class InheritanceCheck {
   // Returns whether RetentionCheck already reports this retention. For example, a write sets the
   // default in tempo.yaml to 90d, and the policy allows 30d for all tenants. That is reported once,
   // and not again for each tenant that inherits the default.
-  [[nodiscard]] bool is_reported_for_config(const Setting& retention) const {
+  [[nodiscard]] bool is_already_reported_for_tempo_yaml(const Setting& retention) const {
     const auto default_in_config = [](const tempo::Retentions& retentions) -> const Setting& {
-      return retentions.retention_for_block(&retentions.defaults);
+      return retentions.retention_for_tenant_entry(&retentions.defaults);
     };
-    if (!is_general_limit(limit_) || !is_same_setting_object(retention, default_in_config(after_)))
+    if (!applies_to_all_tenants(limit_) ||
+        !is_same_setting_object(retention, default_in_config(after_)))
       return false;
     const bool is_set_by_this_write =
         before_ == nullptr || !default_in_config(*before_).is_same(retention);
@@ -453,19 +460,19 @@ class InheritanceCheck {
 
   [[nodiscard]] std::optional<Diagnostic> find_violation(std::string_view tenant) const {
     const Setting& retention = after_.retention_of(tenant);
-    if (is_reported_for_config(retention)) return std::nullopt;
+    if (is_already_reported_for_tempo_yaml(retention)) return std::nullopt;
     const bool is_only_config_written = fetched_file_ == TextFormat::overrides;
-    return is_only_config_written ? violation_in_config(tenant, retention)
-                                  : violation_in_overrides(tenant, retention);
+    return is_only_config_written ? find_violation_for_tempo_yaml_write(tenant, retention)
+                                  : find_violation_for_overrides_write(tenant, retention);
   }
 
   // Returns the violation, if any, worded for a write of the overrides file. It points at the
   // tenant's entry.
-  [[nodiscard]] std::optional<Diagnostic> violation_in_overrides(std::string_view tenant,
-                                                                 const Setting& retention) const {
-    const bool is_fetched = fetched_file_ == TextFormat::config && comes_from_config(retention);
+  [[nodiscard]] std::optional<Diagnostic> find_violation_for_overrides_write(
+      std::string_view tenant, const Setting& retention) const {
+    const bool is_fetched = fetched_file_ == TextFormat::config && is_set_by_tempo_yaml(retention);
     auto violation = retention_violation(
-        limit_, retention, format_tenant_subject(tenant, after_),
+        limit_, retention, format_message_start_for_tenant(tenant, after_),
         is_fetched ? RetentionVisibility::hidden : RetentionVisibility::visible);
     if (!violation) return violation;
     const TenantBlock* entry = after_.find_tenant_block(tenant);
@@ -480,8 +487,8 @@ class InheritanceCheck {
 
   // Returns the violation, if any, worded for a write of tempo.yaml. The overrides file was
   // fetched, so the message mentions a tenant only if the policy lists that tenant.
-  [[nodiscard]] std::optional<Diagnostic> violation_in_config(std::string_view tenant,
-                                                              const Setting& retention) const {
+  [[nodiscard]] std::optional<Diagnostic> find_violation_for_tempo_yaml_write(
+      std::string_view tenant, const Setting& retention) const {
     const bool is_listed_in_limit = is_one_of(tenant, limit_.tenants);
     auto violation =
         retention_violation(limit_, retention,
@@ -514,18 +521,18 @@ class InheritanceCheck {
 // Resolves conflicts over the default retention, by restricting limits for patterns such as
 // "archive-*" to tenants that have an entry. The first pass handles conflicts with the limits for
 // all tenants, and the second pass conflicts between two patterns.
-std::vector<Limit> resolve_default_conflicts(std::vector<Limit> limits) {
+std::vector<Limit> resolve_conflicts_over_default_retention(std::vector<Limit> limits) {
   std::vector<Limit> for_all_tenants;
   for (const Limit& limit : limits)
-    if (limit_applies_to_default(limit) && is_general_or_lists_wildcard(limit))
+    if (limit_applies_to_default(limit) && is_for_all_tenants_or_wildcard(limit))
       for_all_tenants.push_back(limit);
-  narrow_conflicting_patterns(for_all_tenants, limits);
+  restrict_conflicting_limits_to_tenants_with_entries(for_all_tenants, limits);
 
   std::vector<Limit> for_patterns;
   for (const Limit& limit : limits)
-    if (limit_applies_to_default(limit) && !is_general_or_lists_wildcard(limit))
+    if (limit_applies_to_default(limit) && !is_for_all_tenants_or_wildcard(limit))
       for_patterns.push_back(limit);
-  narrow_conflicting_patterns(for_patterns, limits);
+  restrict_conflicting_limits_to_tenants_with_entries(for_patterns, limits);
   return limits;
 }
 

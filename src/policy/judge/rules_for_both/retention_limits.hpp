@@ -34,7 +34,8 @@ using RetentionReporter = std::function<bool(RetentionFinding)>;
 // entry share that default, and it cannot be both "at least 365d" for "archive-*" and "at most 30d"
 // for the rest. In such a conflict, the limit for "archive-*" applies only to tenants that have an
 // entry.
-[[nodiscard]] std::vector<Limit> resolve_default_conflicts(std::vector<Limit> limits);
+[[nodiscard]] std::vector<Limit> resolve_conflicts_over_default_retention(
+    std::vector<Limit> limits);
 
 // Checks either tempo.yaml or the overrides file, as `file` says. The other file may be unknown.
 // - For tempo.yaml, this checks the default retention.

@@ -36,15 +36,15 @@ bool is_in_retention_section(const Limit& limit) {
 
 // Returns the field of a tenant's entry that the policy's limit constrains. For a retention, it is
 // "compaction.block_retention".
-std::string_view field_in_entry(const Limit& limit) {
+std::string_view constrained_tenant_field(const Limit& limit) {
   return is_in_retention_section(limit) ? retention_field : limit.path;
 }
 
 // Returns whether the limit concerns the field at `path`. Usually one path then contains the other,
 // as "ingestion" contains "ingestion.rate_limit_bytes". But a limit can also be a list of
 // `allowedFields`, which forbids every field that is not in the list.
-bool is_limit_about(const Limit& limit, std::string_view path) {
-  const std::string_view field = field_in_entry(limit);
+bool limit_concerns_field(const Limit& limit, std::string_view path) {
+  const std::string_view field = constrained_tenant_field(limit);
   return forbids(limit, path) || is_at_or_below(path, field) || is_at_or_below(field, path);
 }
 
@@ -55,11 +55,12 @@ class LimitSearchBudget {
  public:
   explicit LimitSearchBudget(Effort& effort) : effort_(effort) {}
 
-  bool charge_for_collecting(const std::vector<Limit>& limits) {
+  bool charge_for_collecting_limits(const std::vector<Limit>& limits) {
     return charge(steps_of(limits.size() * cost_per_collected_limit));
   }
 
-  bool charge_for_selecting(const std::vector<Limit>& limits, const tempo::Tenant& tenant) {
+  bool charge_for_selecting_tenant_limits(const std::vector<Limit>& limits,
+                                          const tempo::Tenant& tenant) {
     const std::span<const tempo::Tenant> only_this_tenant(&tenant, 1);
     return charge(steps_for_limits(limits, only_this_tenant) + steps_of(base_cost));
   }
@@ -121,14 +122,14 @@ std::vector<Limit> BindingLimits::collect_limits_of_file() const {
   collect(config_map_.model.retention);
   std::erase_if(collected, [&](const Limit& limit) { return limit.mode < mode_; });
   // If the budget runs out here, the caller notices when it next charges the budget.
-  LimitSearchBudget(budget_).charge_for_collecting(collected);
+  LimitSearchBudget(budget_).charge_for_collecting_limits(collected);
   return collected;
 }
 
 // Returns the limit with only the constraints, such as `min` or `max`, that can refuse this tenant.
 // The policy waives a constraint by suppressing its finding, or by lowering the finding's severity.
-Limit BindingLimits::drop_waived_demands(Limit limit, std::string_view tenant,
-                                         std::string_view path) const {
+Limit BindingLimits::drop_suppressed_or_warning_constraints(Limit limit, std::string_view tenant,
+                                                            std::string_view path) const {
   const FindingCollector& collector = config_map_.findings.collector();
   // A suppression refers to a retention as "retention", and to any other field by its path.
   const std::string_view path_in_suppressions =
@@ -140,7 +141,7 @@ Limit BindingLimits::drop_waived_demands(Limit limit, std::string_view tenant,
     if (demand.is_made_by(limit) && is_waived(*demand.breach)) demand.remove_from(limit);
   if (!limit.allowed_fields.empty() && is_waived(code::tenants_forbidden_field))
     limit.allowed_fields.clear();
-  limit.path = std::string(field_in_entry(limit));
+  limit.path = std::string(constrained_tenant_field(limit));
   return limit;
 }
 
@@ -150,10 +151,11 @@ Limit BindingLimits::drop_waived_demands(Limit limit, std::string_view tenant,
 FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path) {
   if (!limits_of_file_) limits_of_file_ = collect_limits_of_file();
   LimitSearchBudget budget(budget_);
-  if (!budget.charge_for_selecting(*limits_of_file_, tenant)) return FieldLimits();
+  if (!budget.charge_for_selecting_tenant_limits(*limits_of_file_, tenant)) return FieldLimits();
   FieldLimits limits;
   for (const Limit& limit : *limits_of_file_)
-    if (is_limit_about(limit, path) && is_for(limit, tenant)) limits.written.push_back(&limit);
+    if (limit_concerns_field(limit, path) && is_for(limit, tenant))
+      limits.written.push_back(&limit);
 
   // The result points into this list until the next call. std::list never moves its elements.
   std::list<Limit>& refusing_forms = refusing_form_storage_;
@@ -161,7 +163,7 @@ FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path
   const std::uint64_t cpu_instructions_per_search = config_map_.findings.collector().instructions();
   for (const Limit* limit : limits.written) {
     if (!budget.charge_for_suppression_search(cpu_instructions_per_search)) return FieldLimits();
-    refusing_forms.push_back(drop_waived_demands(*limit, tenant.name, path));
+    refusing_forms.push_back(drop_suppressed_or_warning_constraints(*limit, tenant.name, path));
     limits.refusing.push_back(&refusing_forms.back());
   }
 

@@ -37,8 +37,8 @@ class BindingLimits {
   [[nodiscard]] std::vector<Limit> collect_limits_of_file() const;
   // Returns the limit without the constraints, such as `min` or `max`, whose findings the policy
   // suppresses or lowers to warnings.
-  [[nodiscard]] Limit drop_waived_demands(Limit limit, std::string_view tenant,
-                                          std::string_view path) const;
+  [[nodiscard]] Limit drop_suppressed_or_warning_constraints(Limit limit, std::string_view tenant,
+                                                             std::string_view path) const;
 
   const ConfigMapUnderRule& config_map_;
   Mode mode_;

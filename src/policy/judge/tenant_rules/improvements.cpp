@@ -74,8 +74,8 @@ std::set<std::string> collect_violation_codes(const Limit& limit, const tempo::T
 
 // Returns whether the value still breaks a min or max, but has moved toward it. Any other
 // constraint is either met or not, and cannot be approached.
-bool approaches_bound(const EditedField& field, const std::string& violation_code,
-                      const std::set<std::string>& old_codes) {
+bool moves_toward_violated_bound(const EditedField& field, const std::string& violation_code,
+                                 const std::set<std::string>& old_codes) {
   const long double delta = number_or_zero(field.after) - number_or_zero(field.before);
   if (violation_code == code::tenants_below_minimum.code)
     return old_codes.contains(violation_code) && delta > 0;
@@ -90,19 +90,19 @@ bool is_unlimited_after_edit(const EditedField& field) {
          number_or_zero(field.after) <= 0;
 }
 
-// Returns whether the change lowers a quota or blocks the tenant. With `may_lift_throttle`, raising
-// the rate or burst counts too. The caller has checked that the new value meets the policy's
-// limits.
-bool is_harmless_change_within_limits(const EditedField& field, bool may_lift_throttle) {
+// Returns whether the change lowers a quota or blocks the tenant. With `may_raise_rate_or_burst`,
+// raising the rate or burst counts too. The caller has checked that the new value meets the
+// policy's limits.
+bool is_quota_cut_or_allowed_rate_change(const EditedField& field, bool may_raise_rate_or_burst) {
   if (field.after == nullptr) return false;
   const long double new_number = number_or_zero(field.after);
   if (lowers_quota(field.path, number_or_zero(field.before), new_number)) return true;
   return is_one_of(field.path, {rate_path, burst_path}) &&
-         (new_number == 0 || (new_number > 0 && may_lift_throttle));
+         (new_number == 0 || (new_number > 0 && may_raise_rate_or_burst));
 }
 
 bool is_improved_field(const EditedField& field, const TenantPair& entries,
-                       const std::vector<const Limit*>& limits, bool may_lift_throttle,
+                       const std::vector<const Limit*>& limits, bool may_raise_rate_or_burst,
                        Effort& budget) {
   if (std::ranges::any_of(limits, [&](const Limit* limit) { return forbids(*limit, field.path); }))
     return field.after == nullptr;
@@ -113,9 +113,9 @@ bool is_improved_field(const EditedField& field, const TenantPair& entries,
     broke_a_limit |= !old_codes.empty();
     for (const std::string& violation_code :
          collect_violation_codes(*limit, *entries.after, budget))
-      if (!approaches_bound(field, violation_code, old_codes)) return false;
+      if (!moves_toward_violated_bound(field, violation_code, old_codes)) return false;
   }
-  return broke_a_limit || is_harmless_change_within_limits(field, may_lift_throttle);
+  return broke_a_limit || is_quota_cut_or_allowed_rate_change(field, may_raise_rate_or_burst);
 }
 
 // Returns the key by which old and new violations are matched. "Unlimited" and "above the maximum"
@@ -149,7 +149,7 @@ bool keeps_inherited_retention(const tempo::Tenant& entry,
 
 // Returns whether the tenant's rate or burst may be raised. It may not if the rate is above a
 // maximum, or if the policy denies or reserves the tenant's name.
-bool Improvements::may_lift_throttle(const tempo::Tenant& entry, BindingLimits& limits) {
+bool Improvements::may_raise_rate_or_burst(const tempo::Tenant& entry, BindingLimits& limits) {
   const auto is_refused_as = [&](const FindingInfo& info) {
     return config_map_.findings.collector().is_error_for(info, entry.name);
   };
@@ -178,7 +178,7 @@ Improvements::Edit Improvements::compare_entries(const TenantPair& entries, Mode
     edit.old_violations.emplace(path_and_code_of(old_violation), old_violation.offending_value);
     return budget_.spend(steps_of(for_finding), comparing);
   });
-  const bool may_lift = may_lift_throttle(*entries.after, limits.binding_limits);
+  const bool may_lift = may_raise_rate_or_burst(*entries.after, limits.binding_limits);
   const auto is_improved = [&](const EditedField& field) {
     const auto refusing = limits.binding_limits.of(*entries.after, field.path).refusing;
     return is_improved_field(field, entries, refusing, may_lift, budget_) && !budget_.is_spent();
@@ -188,7 +188,7 @@ Improvements::Edit Improvements::compare_entries(const TenantPair& entries, Mode
   return edit;
 }
 
-TenantPair Improvements::find_entry_pair(std::string_view tenant, Mode mode) {
+TenantPair Improvements::find_old_and_new_entry(std::string_view tenant, Mode mode) {
   const bool is_comparable =
       &before_ != &after_ && before_.is_complete && config_map_.keeps_version();
   if (!is_comparable || !config_map_.has_ratchet_in(mode) ||
@@ -201,8 +201,9 @@ TenantPair Improvements::find_entry_pair(std::string_view tenant, Mode mode) {
           .after = after == entries_->second.end() ? nullptr : after->second};
 }
 
-const Improvements::Edit* Improvements::find_or_compare_edit(std::string_view tenant, Mode mode) {
-  const TenantPair entries = find_entry_pair(tenant, mode);
+const Improvements::Edit* Improvements::compare_tenant_entries_cached(std::string_view tenant,
+                                                                      Mode mode) {
+  const TenantPair entries = find_old_and_new_entry(tenant, mode);
   if (entries.before == nullptr || entries.after == nullptr) return nullptr;
   const auto [edit, is_new] = edits_.try_emplace({entries.after->name, mode});
   if (is_new) edit->second = compare_entries(entries, mode);
@@ -222,18 +223,18 @@ Improvements::InheritedSettings Improvements::read_inherited_settings() const {
 }
 
 const tempo::Tenant* Improvements::find_new_throttling_entry(std::string_view tenant, Mode mode) {
-  const TenantPair entries = find_entry_pair(tenant, mode);
+  const TenantPair entries = find_old_and_new_entry(tenant, mode);
   if (entries.before != nullptr || entries.after == nullptr || entries.after->name_has_placeholder)
     return nullptr;
   if (!inherited_) {
-    const auto cost = estimate_retention_instructions(&before_, config_map_.review.setup);
+    const auto cost = estimate_retention_cpu_cost(&before_, config_map_.review.setup);
     if (!budget_.spend(steps_of(cost), comparing)) return nullptr;
     inherited_ = read_inherited_settings();
   }
   return lowers_rate_or_blocks_tenant(*entries.after, inherited_->rate) ? entries.after : nullptr;
 }
 
-bool Improvements::is_throttled_by_first_entry(std::string_view tenant, Mode mode) {
+bool Improvements::is_tenant_throttled_by_new_entry(std::string_view tenant, Mode mode) {
   if (tenant == "*") return false;
   const tempo::Tenant* entry = find_new_throttling_entry(tenant, mode);
   return entry != nullptr && inherited_ && keeps_inherited_retention(*entry, inherited_->retention);
@@ -248,7 +249,7 @@ void Improvements::advise_on_wildcard_throttle(Diagnostic& violation, Mode mode)
 }
 
 bool Improvements::only_improves(std::string_view tenant, Mode mode) {
-  const Edit* edit = find_or_compare_edit(tenant, mode);
+  const Edit* edit = compare_tenant_entries_cached(tenant, mode);
   return edit != nullptr && edit->only_improves;
 }
 
@@ -256,9 +257,9 @@ EvidenceSet Improvements::evidence_for(const Diagnostic& violation, Mode mode) {
   const bool keeps_too_long =
       violation.code == code::tenants_above_maximum.code &&
       violation.path == violation.tenant_name + '.' + std::string(retention_field);
-  if (keeps_too_long && is_throttled_by_first_entry(violation.tenant_name, mode))
+  if (keeps_too_long && is_tenant_throttled_by_new_entry(violation.tenant_name, mode))
     return {Evidence::improved};
-  const Edit* edit = find_or_compare_edit(violation.tenant_name, mode);
+  const Edit* edit = compare_tenant_entries_cached(violation.tenant_name, mode);
   if (edit == nullptr) return {};
   const bool is_about_name = violation.path == violation.tenant_name;
   const auto old_violation = edit->old_violations.find(path_and_code_of(violation));

@@ -44,7 +44,7 @@ class Improvements {
   // Returns whether the write throttles a tenant by giving it its first entry. The entry must lower
   // the inherited rate or block the tenant, and must repeat the inherited retention. The entry "*"
   // does not count, because it would pin that retention for all present and future tenants.
-  [[nodiscard]] bool is_throttled_by_first_entry(std::string_view tenant, Mode mode);
+  [[nodiscard]] bool is_tenant_throttled_by_new_entry(std::string_view tenant, Mode mode);
 
   // Extends the hint for a user who throttles all tenants by adding the entry "*", if a value in
   // that entry is above a maximum. The hint says to lower the default rate in tempo.yaml instead.
@@ -75,14 +75,14 @@ class Improvements {
 
   // Returns the tenant's entry before and after the write. Both are null if old errors are not
   // tolerated in this write.
-  TenantPair find_entry_pair(std::string_view tenant, Mode mode);
+  TenantPair find_old_and_new_entry(std::string_view tenant, Mode mode);
   // Returns the tenant's entry if it is new, and lowers the inherited rate or blocks the tenant.
   // Otherwise returns null.
   const tempo::Tenant* find_new_throttling_entry(std::string_view tenant, Mode mode);
-  bool may_lift_throttle(const tempo::Tenant& entry, BindingLimits& limits);
+  bool may_raise_rate_or_burst(const tempo::Tenant& entry, BindingLimits& limits);
   // Returns the cached comparison of the tenant's old and new entry. Returns null if either entry
   // is missing, or if old errors are not tolerated in this write.
-  const Edit* find_or_compare_edit(std::string_view tenant, Mode mode);
+  const Edit* compare_tenant_entries_cached(std::string_view tenant, Mode mode);
   Edit compare_entries(const TenantPair& entries, Mode mode);
   [[nodiscard]] InheritedSettings read_inherited_settings() const;
 

@@ -84,7 +84,7 @@ void check_making_immutable(ConfigMapUnderRule& config_map) {
 void check_owners_and_immutability(ConfigMapUnderRule& config_map) {
   const bool rule_selects_old_object = config_map.was_selected;
   if (!rule_selects_old_object) return;  // The rule has no stored tenants to protect.
-  if (judges_deletion(config_map.rule) && gains_owner(config_map.request))
+  if (judges_deletion(config_map.rule) && adds_owner_reference(config_map.request))
     check_new_owner(config_map);
   if (becomes_immutable(config_map.request)) check_making_immutable(config_map);
 }

@@ -70,7 +70,7 @@ struct InheritedEntry {
 // Returns the tempo.yaml of the fetched ConfigMap. Returns null if the file is unusable or belongs
 // to another installation. Also returns null if its default burst is 0, because a tenant without an
 // entry can then send nothing, and the other defaults do not matter.
-const ReadConfig* find_neighbour_config(const ConfigMapUnderRule& config_map) {
+const ReadConfig* find_tempo_yaml_in_neighbour(const ConfigMapUnderRule& config_map) {
   const TempoFile file = config_map.files.in_neighbour(TextFormat::config);
   if (!file.is_usable() || !config_map.files.is_same_installation(*file.config())) return nullptr;
   const auto burst =
@@ -88,7 +88,7 @@ std::optional<InheritedEntry> find_inherited_entry(const ConfigMapUnderRule& con
       return InheritedEntry{.entry = *after, .source = "the entry \"*\""};
   const ReadConfig* config = config_beside(config_map);
   const bool is_fetched = config == nullptr;
-  if (is_fetched) config = find_neighbour_config(config_map);
+  if (is_fetched) config = find_tempo_yaml_in_neighbour(config_map);
   if (config == nullptr) return std::nullopt;
   return InheritedEntry{.entry = defaults_as_entry(*config, limits),
                         .source = "the defaults of tempo.yaml",
@@ -96,7 +96,7 @@ std::optional<InheritedEntry> find_inherited_entry(const ConfigMapUnderRule& con
 }
 
 // Drops the constraints on which fields an entry sets, because the tenant no longer has an entry.
-std::vector<Limit> keep_only_value_limits(std::vector<Limit> limits) {
+std::vector<Limit> keep_only_limits_on_values(std::vector<Limit> limits) {
   // Drop `required` from a limit for all tenants, where it means "every entry must set this field".
   // Keep it for listed tenants, where it means "these tenants need this setting", even without an
   // entry.
@@ -116,7 +116,8 @@ bool is_removed_tenant(const TenantPair& pair) {
 }
 
 // Rewords a violation of a limit, so that the message gives the removal as its cause.
-void attribute_to_removal(Diagnostic& violation, const std::string& tenant, const char* source) {
+void reword_violation_as_caused_by_removal(Diagnostic& violation, const std::string& tenant,
+                                           const char* source) {
   violation.message = "without its entry, tenant " + in_quotes(tenant) + " would get " + source +
                       ", in which " + violation.message;
   violation.hint = "keep the entry, unless the tenant sends no more spans";
@@ -131,9 +132,9 @@ constexpr std::uint64_t steps_per_removal_warning = steps_of(for_finding);
 
 // Checks the values that each removed tenant inherits against the policy's limits that have this
 // mode. The check stops when the budget runs out.
-void warn_of_removals_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& diff,
-                              Effort& budget) {
-  const std::vector<Limit> limits = keep_only_value_limits(config_map.tenant_limits_in(mode));
+void check_removed_tenants_against_limits(Mode mode, ConfigMapUnderRule& config_map,
+                                          const FileDiff& diff, Effort& budget) {
+  const std::vector<Limit> limits = keep_only_limits_on_values(config_map.tenant_limits_in(mode));
   if (limits.empty()) return;
   auto inherited = find_inherited_entry(config_map, diff, limits);
   if (!inherited) return;
@@ -151,7 +152,7 @@ void warn_of_removals_in_mode(Mode mode, ConfigMapUnderRule& config_map, const F
         return charge(steps_per_removal_warning);
       violation.message = violation.path.substr(shared_entry.name.size() + 1) + " is above its cap";
     }
-    attribute_to_removal(violation, shared_entry.name, inherited->source);
+    reword_violation_as_caused_by_removal(violation, shared_entry.name, inherited->source);
     config_map.findings.note_in_mode(mode, diff.key, std::move(violation), {Evidence::advice});
     return charge(steps_per_removal_warning);
   };
@@ -175,7 +176,7 @@ void warn_of_removed_entries(ConfigMapUnderRule& config_map, const FileDiff& dif
   // Warnings get a separate budget, so that they cannot starve the checks that may refuse a write.
   Effort budget = config_map.spare_effort();
   for (const Mode mode : {Mode::enforce, Mode::warn, Mode::audit})
-    warn_of_removals_in_mode(mode, config_map, diff, budget);
+    check_removed_tenants_against_limits(mode, config_map, diff, budget);
 }
 
 }  // namespace tempo_admission::policy

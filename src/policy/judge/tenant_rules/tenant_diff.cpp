@@ -75,7 +75,7 @@ namespace {
 
 // A parsed overrides file, plain or gzipped. It is "readable" if the parser could determine its
 // tenants, and unreadable if it has broken YAML or is too large to parse.
-using ParsedForm = tempo::OverridesJudgement;
+using ParsedOverridesFile = tempo::OverridesJudgement;
 
 // In a list of tenant names, this stands for the unknown tenants that a ${VARIABLE} may define.
 constexpr std::string_view hidden_tenants = "${...}";
@@ -104,35 +104,38 @@ class TenantFileComparison {
 
   TenantDiff compute_diff() {
     if (new_forms_.empty()) {
-      add_removal_of_all_forms();
+      record_removal_of_plain_and_gzipped_file();
     } else if (is_deselected()) {
       // The update keeps the file, but drops a label that the rule selects, for example. Tempo
       // still reads the file, so edits count as usual. But the rule no longer covers any of the
       // tenants, so the update also counts as the removal of the whole file.
-      compare_forms();
-      add_removal_of_all_forms();
-      diff_.leaves_by_labels = any_form_may_hold_tenants();
+      compare_plain_and_gzipped_files();
+      record_removal_of_plain_and_gzipped_file();
+      diff_.leaves_by_labels = stored_or_new_file_may_hold_tenants();
     } else {
-      compare_forms();
-      unmark_tenants_kept_in_other_form();
+      compare_plain_and_gzipped_files();
+      unmark_lost_tenants_still_in_plain_or_gzipped();
     }
     return std::move(diff_);
   }
 
  private:
   [[nodiscard]] bool is_deselected() const { return config_map_.is_left(); }
-  // Returns whether the removal of the whole file will be recorded after compare_forms(). If so,
-  // compare_forms() must not record the same facts again.
-  [[nodiscard]] bool whole_removal_follows() const { return is_deselected(); }
+  // Returns whether the removal of the whole file will be recorded after
+  // compare_plain_and_gzipped_files(). If so, compare_plain_and_gzipped_files() must not record the
+  // same facts again.
+  [[nodiscard]] bool will_record_whole_file_removal() const { return is_deselected(); }
 
-  [[nodiscard]] Effort& budget_for_new() const { return config_map_.readings.after.effort(); }
-  [[nodiscard]] Effort& budget_for_stored() const { return config_map_.readings.before.effort(); }
-  [[nodiscard]] std::uint64_t comparison_steps(const ParsedForm& form) const {
+  [[nodiscard]] Effort& budget_for_new_files() const { return config_map_.readings.after.effort(); }
+  [[nodiscard]] Effort& budget_for_stored_files() const {
+    return config_map_.readings.before.effort();
+  }
+  [[nodiscard]] std::uint64_t estimate_comparison_cost(const ParsedOverridesFile& form) const {
     return steps_to_compare(form, config_map_.rule.changes);
   }
 
   // Returns whether the stored or the new file, plain or gzipped, may hold tenants.
-  [[nodiscard]] bool any_form_may_hold_tenants() const {
+  [[nodiscard]] bool stored_or_new_file_may_hold_tenants() const {
     for (const auto& text : new_forms_)
       if (may_hold_tenants(config_map_.read_new(text))) return true;
     return std::ranges::any_of(stored_forms_, [&](const ConfigMapText& stored_text) {
@@ -140,27 +143,28 @@ class TenantFileComparison {
     });
   }
 
-  void add_removal_of_all_forms() {
-    for (const auto& stored_text : stored_forms_) add_removal(stored_text);
+  void record_removal_of_plain_and_gzipped_file() {
+    for (const auto& stored_text : stored_forms_) record_file_removal(stored_text);
   }
 
   // Records that a stored file (plain or gzipped) is removed with all its tenants. If some of their
   // names cannot be read, `are_lost_known` becomes false to show that the list `lost` is
   // incomplete.
-  void add_removal(const ConfigMapText& stored_text) {
+  void record_file_removal(const ConfigMapText& stored_text) {
     const auto& stored = config_map_.read_stored(stored_text);
     FileDiff& file =
         diff_.files.emplace_back(FileDiff{.key = stored_text.key, .removes_all = true});
     // If tenants may be affected, the user must be one of the rule's `allowedChangers`.
-    file.needs_changer = any_form_may_hold_tenants();
+    file.needs_changer = stored_or_new_file_may_hold_tenants();
     const bool is_too_large =
-        !stored.is_complete || !budget_for_stored().spend(comparison_steps(stored), comparing);
+        !stored.is_complete ||
+        !budget_for_stored_files().spend(estimate_comparison_cost(stored), comparing);
     if (is_too_large) {
       file.unread = FileDiff::Unread::removed;  // The file is removed without being examined.
       diff_.are_lost_known = false;
       return;
     }
-    mark_all_lost(stored);
+    mark_all_tenants_lost(stored);
     file.lacks_changes = !is_readable(stored);
     for (const auto& tenant : stored.tenants) file.removed.push_back(tenant.name);
     if (stored.hides_tenants) {
@@ -171,10 +175,10 @@ class TenantFileComparison {
     // If a new file exists, the comparison with it lists the changes of single entries instead.
     if (!new_forms_.empty()) return;
     file.pairs = pair_tenants(stored.tenants, {});
-    record_changes_once(&stored, nullptr, file);
+    record_changes_for_audit_log_once(&stored, nullptr, file);
   }
 
-  void mark_all_lost(const ParsedForm& stored) {
+  void mark_all_tenants_lost(const ParsedOverridesFile& stored) {
     diff_.are_lost_known = diff_.are_lost_known && is_readable(stored);
     for (const auto& tenant : stored.tenants) diff_.lost.push_back(tenant.name);
   }
@@ -182,86 +186,91 @@ class TenantFileComparison {
   // Compares the file that Tempo reads before and after the write. Tempo may be configured with the
   // plain or the gzipped key, so both cases are compared. Thus a switch from plain to gzip hides no
   // change.
-  void compare_forms() {
+  void compare_plain_and_gzipped_files() {
     std::set<std::pair<const ConfigMapText*, const ConfigMapText*>> compared_pairs;
     const std::vector<std::string> keys_of_both_forms = with_twins({key_});
     for (const std::string& form_key : keys_of_both_forms) {
       const auto* stored_text = read_as(form_key, stored_forms_);
       const auto* text = read_as(form_key, new_forms_);
       const bool is_new_pair = compared_pairs.emplace(stored_text, text).second;
-      if (is_new_pair) add_replacement(stored_text, *text);
+      if (is_new_pair) record_file_replacement(stored_text, *text);
     }
   }
 
   // Returns whether `text` is a broken file that was already stored, and that this write leaves
   // unchanged.
-  [[nodiscard]] bool is_unreadable_leftover(const ConfigMapText& text,
-                                            const ParsedForm& parsed) const {
+  [[nodiscard]] bool is_unchanged_unreadable_file(const ConfigMapText& text,
+                                                  const ParsedOverridesFile& parsed) const {
     return !is_readable(parsed) && read_as(text.key, stored_forms_)->is_same(text);
   }
 
   // Adds a FileDiff for a plain or gzipped file that the request writes, and returns it to be
   // filled in.
-  FileDiff& add_written_form(const ConfigMapText& text) {
+  FileDiff& add_diff_for_written_file(const ConfigMapText& text) {
     FileDiff& file = diff_.files.emplace_back(FileDiff{.key = text.key});
-    file.needs_changer = !whole_removal_follows() && any_form_may_hold_tenants();
+    file.needs_changer = !will_record_whole_file_removal() && stored_or_new_file_may_hold_tenants();
     return file;
   }
 
   // Records that Tempo reads `text` instead of `stored_text`, which is null for a new file.
-  void add_replacement(const ConfigMapText* stored_text, const ConfigMapText& text) {
+  void record_file_replacement(const ConfigMapText* stored_text, const ConfigMapText& text) {
     const bool is_same_content = stored_text && stored_text->is_same(text);
     const bool is_untouched = is_same_content && stored_text->key == text.key;
     if (is_untouched) return;
     const auto& updated = config_map_.read_new(text);
     if (is_same_content) {
       // The file is only packed or unpacked, so there is nothing to compare.
-      add_written_form(text);
-    } else if (stored_text && !whole_removal_follows() && is_unreadable_leftover(text, updated)) {
+      add_diff_for_written_file(text);
+    } else if (stored_text && !will_record_whole_file_removal() &&
+               is_unchanged_unreadable_file(text, updated)) {
       // For example, the update deletes overrides.yaml (`stored_text`), and an old, broken
       // overrides.yaml.gz (`text`) remains. That is a removal, not a write.
-      add_removal(*stored_text);
+      record_file_removal(*stored_text);
     } else {
-      FileDiff& file = add_written_form(text);
+      FileDiff& file = add_diff_for_written_file(text);
       diff_.has_new_content = true;
-      compare_parsed_forms(stored_text ? &config_map_.read_stored(*stored_text) : nullptr, updated,
-                           file);
+      compare_parsed_overrides(stored_text ? &config_map_.read_stored(*stored_text) : nullptr,
+                               updated, file);
     }
   }
 
   // Fills `file` with the differences between two parsed files. `stored` is null for a new file.
-  void compare_parsed_forms(const ParsedForm* stored, const ParsedForm& updated, FileDiff& file) {
+  void compare_parsed_overrides(const ParsedOverridesFile* stored,
+                                const ParsedOverridesFile& updated, FileDiff& file) {
     const bool are_both_readable = is_readable(updated) && (!stored || is_readable(*stored));
-    file.lacks_changes = !are_both_readable || budget_for_new().is_spent();
-    if (budget_for_new().is_spent()) return;  // The request is refused anyway.
+    file.lacks_changes = !are_both_readable || budget_for_new_files().is_spent();
+    if (budget_for_new_files().is_spent()) return;  // The request is refused anyway.
     const bool is_too_large =
         stored && (!stored->is_complete || !charge_for_comparison(*stored, updated));
     if (is_too_large)
-      record_too_large(*stored, updated, file);
+      record_file_too_large_to_compare(*stored, updated, file);
     else if (are_both_readable)
       pair_entries_by_tenant(stored, updated, file);
     else if (stored)
-      mark_all_lost(*stored);  // Nothing shows which of the stored tenants remain.
-    if (budget_for_new().is_spent()) diff_.too_costly = file.key;
+      mark_all_tenants_lost(*stored);  // Nothing shows which of the stored tenants remain.
+    if (budget_for_new_files().is_spent()) diff_.too_costly = file.key;
   }
 
   // Records that the stored file is too large to compare, so that any of its tenants may be gone.
-  void record_too_large(const ParsedForm& stored, const ParsedForm& updated, FileDiff& file) {
-    mark_all_lost(stored);
+  void record_file_too_large_to_compare(const ParsedOverridesFile& stored,
+                                        const ParsedOverridesFile& updated, FileDiff& file) {
+    mark_all_tenants_lost(stored);
     const bool is_emptied = is_readable(updated) && updated.tenants.empty();
     if (!is_emptied)
       file.unread = FileDiff::Unread::replaced;  // The user is told that checks were skipped.
-    else if (!whole_removal_follows())
+    else if (!will_record_whole_file_removal())
       file.unread = FileDiff::Unread::removed;  // A rule that forbids removals refuses this.
   }
 
   // Charges the budgets for the comparison, and returns whether they suffice.
-  bool charge_for_comparison(const ParsedForm& stored, const ParsedForm& updated) {
-    if (protects_tenants(config_map_.rule)) return charge_both_budgets(stored, updated);
+  bool charge_for_comparison(const ParsedOverridesFile& stored,
+                             const ParsedOverridesFile& updated) {
+    if (protects_tenants(config_map_.rule))
+      return charge_stored_and_new_file_budgets(stored, updated);
     // This rule does not restrict changes, so the cost of comparing must not get the request
     // refused. The budget for the new files is therefore not charged.
-    return budget_for_stored().spend(comparison_steps(stored) + comparison_steps(updated),
-                                     comparing);
+    return budget_for_stored_files().spend(
+        estimate_comparison_cost(stored) + estimate_comparison_cost(updated), comparing);
   }
 
   // Splits the cost of a comparison between the two budgets. A file is compared twice if the other
@@ -269,27 +278,31 @@ class TenantFileComparison {
   // - A new file's first comparison is free here. The caller of diff_tenants() has paid for it.
   // - A stored file's first comparison is charged to the budget for the stored files.
   // - Any second comparison is charged to the budget for the new files.
-  bool charge_both_budgets(const ParsedForm& stored, const ParsedForm& updated) {
+  bool charge_stored_and_new_file_budgets(const ParsedOverridesFile& stored,
+                                          const ParsedOverridesFile& updated) {
     const bool repeats_stored = !compared_forms_.insert(&stored).second;
     const bool repeats_updated = !compared_forms_.insert(&updated).second;
-    const auto steps_for_repeats = (repeats_stored ? comparison_steps(stored) : 0) +
-                                   (repeats_updated ? comparison_steps(updated) : 0);
-    if (!budget_for_new().spend(steps_for_repeats, comparing)) return false;
-    return repeats_stored || budget_for_stored().spend(comparison_steps(stored), comparing);
+    const auto steps_for_repeats = (repeats_stored ? estimate_comparison_cost(stored) : 0) +
+                                   (repeats_updated ? estimate_comparison_cost(updated) : 0);
+    if (!budget_for_new_files().spend(steps_for_repeats, comparing)) return false;
+    return repeats_stored ||
+           budget_for_stored_files().spend(estimate_comparison_cost(stored), comparing);
   }
 
   // Pairs the stored and the new entries by tenant, and records which are changed, moved or
   // removed.
-  void pair_entries_by_tenant(const ParsedForm* stored, const ParsedForm& updated, FileDiff& file) {
+  void pair_entries_by_tenant(const ParsedOverridesFile* stored, const ParsedOverridesFile& updated,
+                              FileDiff& file) {
     static const std::vector<tempo::Tenant> no_tenants;
     file.pairs = pair_tenants(stored ? stored->tenants : no_tenants, updated.tenants);
     file.hides_tenants = updated.hides_tenants;
-    record_changes_once(stored, &updated, file);
-    add_moved_from_other_form(stored, file);
-    if (stored && !whole_removal_follows()) list_removed_tenants(*stored, updated, file);
+    record_changes_for_audit_log_once(stored, &updated, file);
+    record_moves_between_plain_and_gzipped(stored, file);
+    if (stored && !will_record_whole_file_removal()) list_removed_tenants(*stored, updated, file);
   }
 
-  void list_removed_tenants(const ParsedForm& stored, const ParsedForm& updated, FileDiff& file) {
+  void list_removed_tenants(const ParsedOverridesFile& stored, const ParsedOverridesFile& updated,
+                            FileDiff& file) {
     // Tenants that a ${VARIABLE} defines cannot be looked up by name. They are certainly gone only
     // if the new file has no tenants at all.
     if (stored.hides_tenants && !updated.hides_tenants && updated.tenants.empty())
@@ -305,7 +318,7 @@ class TenantFileComparison {
   // Records the tenants that move between the plain and the gzipped file, so that the rule's
   // restrictions on changed fields apply to them. A tenant that is new in one of the two may
   // already be stored in the other, which Tempo may have been reading.
-  void add_moved_from_other_form(const ParsedForm* stored, FileDiff& file) {
+  void record_moves_between_plain_and_gzipped(const ParsedOverridesFile* stored, FileDiff& file) {
     const bool keeps_both_forms = stored_forms_.size() >= 2 && new_forms_.size() >= 2;
     if (!keeps_both_forms || !protects_fields(config_map_.rule)) return;
     const bool adds_no_tenant = std::ranges::all_of(file.pairs, &TenantPair::before);
@@ -314,13 +327,13 @@ class TenantFileComparison {
     const bool is_comparing_first_form = &first_form == stored;
     const auto& other_form =
         is_comparing_first_form ? config_map_.read_stored(stored_forms_.back()) : first_form;
-    if (budget_for_new().spend(comparison_steps(other_form), comparing))
+    if (budget_for_new_files().spend(estimate_comparison_cost(other_form), comparing))
       append_moved_tenants(file.pairs, by_name(other_form.tenants), file.moved);
   }
 
   // A tenant that is removed from the plain file is not lost if it remains in the gzipped file, and
   // vice versa.
-  void unmark_tenants_kept_in_other_form() {
+  void unmark_lost_tenants_still_in_plain_or_gzipped() {
     if (new_forms_.size() < 2 || diff_.lost.empty()) return;
     for (const auto& text : new_forms_) {
       const auto remaining_tenants = by_name(config_map_.read_new(text).tenants);
@@ -331,7 +344,8 @@ class TenantFileComparison {
 
   // Lists the changes for the audit log, unless another rule has listed them for the same two
   // files.
-  void record_changes_once(const ParsedForm* stored, const ParsedForm* updated, FileDiff& file) {
+  void record_changes_for_audit_log_once(const ParsedOverridesFile* stored,
+                                         const ParsedOverridesFile* updated, FileDiff& file) {
     if (config_map_.readings.recorded.emplace(stored, updated).second)
       file.changes = changes_between(file.pairs, config_map_.readings.after.owner_of(updated));
   }
@@ -340,7 +354,7 @@ class TenantFileComparison {
   const std::string& key_;
   std::span<const ConfigMapText> new_forms_;
   std::span<const ConfigMapText> stored_forms_;
-  std::set<const ParsedForm*> compared_forms_;
+  std::set<const ParsedOverridesFile*> compared_forms_;
   TenantDiff diff_;
 };
 

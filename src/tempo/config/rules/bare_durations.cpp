@@ -28,7 +28,7 @@ namespace tempo_admission::tempo {
 namespace {
 
 // Returns the dotted path of a field, which must not be inside a list or a map.
-std::string path_of_row(const FieldRow& target_row) {
+std::string dotted_path_of_field(const FieldRow& target_row) {
   std::string path;
   Fields fields = config_fields().root();
   for (const FieldRow* row = fields.first(); row != &target_row;) {
@@ -58,18 +58,18 @@ std::string missing_unit_hint(std::int64_t number, std::string_view default_valu
 
 // Reports each duration without a unit at or below `node`. The recursion is bounded, because it
 // follows the built-in table of Tempo's fields.
-void check_units(const FieldRow& row, yaml::GoNode node, const Path& path,
-                 const ConfigReading& reading) {
+void check_durations_have_units(const FieldRow& row, yaml::GoNode node, const Path& path,
+                                const ConfigReading& reading) {
   if (config_fields().type_of(row).kind == GoKind::duration)
     return check_bare_duration(node, path, row.default_value, reading);
   if (row.below == 0) return;
   if (node.kind() == yaml::NodeKind::sequence)
     for (std::size_t i = 0; i < node.size(); ++i)
       if (node.item(i).kind() == yaml::NodeKind::mapping)
-        check_units(row, node.item(i), path.at(i), reading);
+        check_durations_have_units(row, node.item(i), path.at(i), reading);
   for (const auto& entry : BlockFields(node).entries())
     if (const auto* field = Fields::of(row).find(entry.key.as_string(), reading.version()).row)
-      check_units(*field, entry.value, path.below(field->name), reading);
+      check_durations_have_units(*field, entry.value, path.below(field->name), reading);
 }
 
 }  // namespace
@@ -97,11 +97,11 @@ void check_bare_durations(const std::vector<Stored>& stored, const ConfigReading
     if (is_list_of_blocks || !std::holds_alternative<std::string>(node.value())) rows.insert(row);
   }
   for (const FieldRow* row : rows) {
-    const auto path = path_of_row(*row);
+    const auto path = dotted_path_of_field(*row);
     const auto node = reading.node(path);
     // The values below overrides.defaults are checked separately, like the limits of a tenant.
     if (node && !path.starts_with(defaults_prefix))
-      check_units(*row, node, Path{.name = path_in_file(path)}, reading);
+      check_durations_have_units(*row, node, Path{.name = path_in_file(path)}, reading);
   }
 }
 

@@ -107,8 +107,8 @@ std::optional<FileSystem> find_file_system(const std::string& directory,
 
 // Returns whether the directory may already exist, so that Tempo can start without creating it. The
 // parent directories of a mount always exist.
-bool may_exist(const std::string& directory, const FileSystem& file_system,
-               const TempoContainer& container) {
+bool directory_may_already_exist(const std::string& directory, const FileSystem& file_system,
+                                 const TempoContainer& container) {
   const bool is_in_image = container.has_own_image || is_one_of(directory, image_directories);
   return (file_system.access == FileSystem::Access::read_only &&
           (file_system.path != "/" || is_in_image)) ||
@@ -172,15 +172,16 @@ DataDirectories find_data_directories(const StartReport& report) {
   return data_directories;
 }
 
-void check_read_only(const DirectoryRow& row, const DataDirectories& data_directories,
-                     const StartReport& report) {
+void check_directory_on_read_only_mount(const DirectoryRow& row,
+                                        const DataDirectories& data_directories,
+                                        const StartReport& report) {
   std::map<std::tuple<std::string, std::string, bool>, std::vector<std::string_view>>
       containers_by_problem;
   for (const auto& [directory_row, container, target, directory, created_path, file_system] :
        data_directories) {
     if (directory_row != &row || file_system.access == FileSystem::Access::writable) continue;
-    const bool stops_tempo =
-        row.later_failure.empty() && !may_exist(created_path, file_system, *container);
+    const bool stops_tempo = row.later_failure.empty() &&
+                             !directory_may_already_exist(created_path, file_system, *container);
     // Queriers and the query-frontend create the store's directories, but only read them.
     if (stops_tempo || !target.starts_with("quer"))
       containers_by_problem[{directory, file_system.path, stops_tempo}].emplace_back(
@@ -196,7 +197,7 @@ void check_read_only(const DirectoryRow& row, const DataDirectories& data_direct
         row.later_failure.empty() ? "Tempo cannot write there" : row.later_failure;
     message.message += " of " + summarize_names(names) + ": ";
     message.message += stops_tempo ? "Tempo would not start" : later_failure;
-    report_at(info, row.path, message, report);
+    report_at_field(info, row.path, message, report);
   }
 }
 
@@ -211,7 +212,7 @@ bool is_mounted(const FileSystem& file_system) {
 WriteObstacle find_write_obstacle(std::string_view user, const DataDirectory& data_directory,
                                   Version version) {
   const FileSystem& file_system = data_directory.file_system;
-  // No user can write a read-only file system, which check_read_only() reports.
+  // No user can write a read-only file system, which check_directory_on_read_only_mount() reports.
   if (file_system.access != FileSystem::Access::writable) return WriteObstacle::none;
   // A claim gets its owner from the storage driver, whatever the image is.
   if (file_system.owner == FileSystem::Owner::root) return WriteObstacle::claim;
@@ -231,8 +232,8 @@ WriteObstacle find_write_obstacle(std::string_view user, const DataDirectory& da
   const auto home = find_file_system(std::string(tempo_home_directory), *data_directory.container);
   const bool is_below_image_home =
       file_system.path.starts_with(tempo_home_directory) && home && !is_mounted(*home);
-  return is_below_image_home && !may_enter_home(user, version) ? WriteObstacle::image
-                                                               : WriteObstacle::none;
+  return is_below_image_home && !can_user_enter_tempo_home(user, version) ? WriteObstacle::image
+                                                                          : WriteObstacle::none;
 }
 
 // Returns whether Tempo certainly exits because it cannot create this directory. That is certain
@@ -241,7 +242,8 @@ bool prevents_start(WriteObstacle obstacle, const DataDirectory& data_directory)
   const TempoContainer& container = *data_directory.container;
   const bool is_needed_to_start = data_directory.row->later_failure.empty();
   const bool exists = is_one_of(data_directory.created_path, image_directories) ||
-                      may_exist(data_directory.created_path, data_directory.file_system, container);
+                      directory_may_already_exist(data_directory.created_path,
+                                                  data_directory.file_system, container);
   return obstacle == WriteObstacle::image && !is_mounted(data_directory.file_system) &&
          is_needed_to_start && !exists && container.mount_paths && !container.is_scaled_to_zero();
 }
@@ -254,8 +256,8 @@ struct UnwritableGroup {
   bool prevents_start = false;
 };
 
-Message permission_message(WriteObstacle obstacle, const std::string& user,
-                           const std::string& mount, const UnwritableGroup& group) {
+Message unwritable_directory_message(WriteObstacle obstacle, const std::string& user,
+                                     const std::string& mount, const UnwritableGroup& group) {
   const auto of_containers = " of " + summarize_names(group.containers);
   if (obstacle == WriteObstacle::claim)
     return {"user " + user + " may be unable to write the claim at " + quote_directory(mount) +
@@ -280,7 +282,8 @@ Message permission_message(WriteObstacle obstacle, const std::string& user,
           .impact = outage_if(group.prevents_start)};
 }
 
-void check_permissions(const DataDirectories& data_directories, const StartReport& report) {
+void check_directory_write_permissions(const DataDirectories& data_directories,
+                                       const StartReport& report) {
   const Version version = report.reading().version();
   std::map<std::tuple<WriteObstacle, std::string, std::string>, UnwritableGroup> groups;
   for (const DataDirectory& data_directory : data_directories) {
@@ -301,8 +304,8 @@ void check_permissions(const DataDirectories& data_directories, const StartRepor
   }
   for (const auto& [cause, group] : groups) {
     const auto& [obstacle, user, mount] = cause;
-    report_at(code::config_unwritable_path, group.paths.front(),
-              permission_message(obstacle, user, mount, group), report);
+    report_at_field(code::config_unwritable_path, group.paths.front(),
+                    unwritable_directory_message(obstacle, user, mount, group), report);
   }
 }
 
@@ -364,20 +367,21 @@ void check_traces_are_persistent(const TraceDirectoryRow& row,
     const auto mount_path = normalize_directory(volume->path);
     const auto hint =
         ", or mount a volume at " + quote_directory(suggested_mount_path(data_directory.directory));
-    report_at(code::config_unkept_path, row.path,
-              Message{quote_directory(data_directory.directory) + " is not on the volume at " +
-                          quote_directory(mount_path) + ": " + std::string(row.lost_traces) +
-                          " are lost when " + data_directory.container->name + " is recreated",
-                      "set " + in_quotes(row.path) + " to a directory of its own below " +
-                          quote_directory(mount_path) + hint}
-                  .about({row.path}),
-              report);
+    report_at_field(
+        code::config_unkept_path, row.path,
+        Message{quote_directory(data_directory.directory) + " is not on the volume at " +
+                    quote_directory(mount_path) + ": " + std::string(row.lost_traces) +
+                    " are lost when " + data_directory.container->name + " is recreated",
+                "set " + in_quotes(row.path) + " to a directory of its own below " +
+                    quote_directory(mount_path) + hint}
+            .about({row.path}),
+        report);
   }
 }
 
 }  // namespace
 
-bool is_lost_with_container(std::string_view path, const TempoContainer& container) {
+bool is_directory_ephemeral(std::string_view path, const TempoContainer& container) {
   if (!container.mount_paths || path.empty()) return false;
   const std::string directory = normalize_directory(path, container.directory);
   const auto is_volume_below = [&](const FileSystem& mount) {
@@ -391,8 +395,9 @@ bool is_lost_with_container(std::string_view path, const TempoContainer& contain
 void check_directories(const StartReport& report) {
   if (report.reading().settings().containers.empty()) return;
   const DataDirectories data_directories = find_data_directories(report);
-  for (const DirectoryRow& row : directory_rows) check_read_only(row, data_directories, report);
-  check_permissions(data_directories, report);
+  for (const DirectoryRow& row : directory_rows)
+    check_directory_on_read_only_mount(row, data_directories, report);
+  check_directory_write_permissions(data_directories, report);
   for (const TraceDirectoryRow& row : trace_directory_rows)
     check_traces_are_persistent(row, data_directories, report);
 }

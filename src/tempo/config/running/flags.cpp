@@ -124,13 +124,13 @@ std::string describe_expected_value(FlagType type) {
 
 // These flags look like booleans, but Tempo registers them with dskit's IgnoredFlag, which requires
 // a value. Source: loadConfig in cmd/tempo/main.go.
-bool only_looks_boolean(const PassedFlag& flag) {
+bool is_switch_requiring_explicit_value(const PassedFlag& flag) {
   return is_one_of(flag.name, {"config.expand-env", "config.verify", "config.verify-errors-only"});
 }
 
 // The hint quotes the value only if it is a number. Anything else may be a misplaced credential.
 std::string invalid_value_hint(const PassedFlag& flag) {
-  if (only_looks_boolean(flag))
+  if (is_switch_requiring_explicit_value(flag))
     return "write -" + std::string(flag.name) + "=true, or remove the flag";
   const FlagType type = type_of_flag(flag.name);
   const bool takes_integer = type == FlagType::integer || type == FlagType::unsigned_integer;
@@ -198,9 +198,9 @@ std::vector<FlagError> find_flag_errors(const ConfigSettings& settings) {
 // "-flag false". Go stops parsing there and ignores `ignored_flags`. Returns nullopt if the word
 // does no harm. The message repeats the word only if it is a boolean, because anything else may be
 // a credential.
-std::optional<FlagError> stray_word_error(const PassedFlag& previous,
-                                          const std::vector<std::string>& ignored_flags,
-                                          const TempoContainer& container) {
+std::optional<FlagError> error_for_non_flag_argument(const PassedFlag& previous,
+                                                     const std::vector<std::string>& ignored_flags,
+                                                     const TempoContainer& container) {
   const bool is_value_of_switch = previous.value_from == ValueFrom::bare_switch &&
                                   is_valid_flag_value(FlagType::boolean, previous.stray_word);
   const std::string flag = '-' + std::string(previous.name);
@@ -245,14 +245,14 @@ std::vector<FlagError> find_ignored_arguments(const TempoContainer& container, V
                              ": it is taken for the value of -" + std::string(last_parsed.name),
                          invalid_value_hint(last_parsed)}});
   }
-  if (auto error = stray_word_error(last_parsed, after_stray_word, container))
+  if (auto error = error_for_non_flag_argument(last_parsed, after_stray_word, container))
     errors.push_back(*std::move(error));
   return errors;
 }
 
 // Returns a message if a container's `command` starts with a flag. Compose passes `command` to the
 // image's entrypoint, but in Kubernetes it replaces the entrypoint.
-std::optional<Message> describe_flag_as_command(const ConfigSettings& settings) {
+std::optional<Message> describe_command_starting_with_flag(const ConfigSettings& settings) {
   AffectedContainers affected;
   for (const TempoContainer& container : settings.containers)
     if (container.has_flag_as_command) affected.add(container);
@@ -278,16 +278,16 @@ std::vector<std::string_view> find_unknown_flags(const std::vector<std::string>&
 
 void check_flags(const StartReport& report) {
   for (const auto& [flag, message] : find_flag_errors(report.reading().settings()))
-    report_at(code::manifest_unknown_flag, flag, message, report);
-  if (const auto message = describe_flag_as_command(report.reading().settings()))
-    report_at(code::manifest_flag_as_command, "command", *message, report);
+    report_at_field(code::manifest_unknown_flag, flag, message, report);
+  if (const auto message = describe_command_starting_with_flag(report.reading().settings()))
+    report_at_field(code::manifest_flag_as_command, "command", *message, report);
   std::set<std::string> reported;
   for (const TempoContainer& container : report.reading().settings().containers) {
     if (container.has_own_image) continue;
     for (const auto& [flag, message] :
          find_ignored_arguments(container, report.reading().version()))
       if (reported.insert(flag).second)
-        report_at(code::manifest_swallowed_flag, flag, message, report);
+        report_at_field(code::manifest_swallowed_flag, flag, message, report);
   }
 }
 

@@ -84,7 +84,7 @@ bool may_have_items(yaml::GoNode list) {
   return list && (list.size() > 0 || has_env_syntax(list));
 }
 
-unsigned collect_processor_facts(yaml::GoNode list, Version version) {
+unsigned processor_fact_bits(yaml::GoNode list, Version version) {
   if (!may_have_items(list)) return 0;
   if (list.kind() != yaml::NodeKind::sequence) return generator_fact::unknown_processors;
   unsigned facts = 0;
@@ -107,7 +107,7 @@ bool may_have_tenant_overrides(const StartScene& scene) {
          (!file.empty() && std::ranges::count(reading.settings().files_without_tenants, file) == 0);
 }
 
-unsigned collect_generator_facts(const StartScene& scene) {
+unsigned generator_fact_bits(const StartScene& scene) {
   const auto& reading = scene.reading();
   const auto is_generator = [&](const TempoContainer& container) {
     return runs_target(container, "metrics-generator", reading);
@@ -118,7 +118,7 @@ unsigned collect_generator_facts(const StartScene& scene) {
   const auto bit_if = [](unsigned mask, bool condition) { return condition ? mask : 0U; };
   return bit_if(generator_fact::started, scene.runs(module::metrics_generator)) |
          bit_if(generator_fact::not_deployed,
-                knows_all_components(reading) &&
+                are_all_tempo_components_known(reading) &&
                     std::ranges::none_of(reading.settings().containers, is_generator)) |
          bit_if(generator_fact::own_target,
                 std::ranges::any_of(reading.targets(), is_generator_target)) |
@@ -135,8 +135,8 @@ void check_generator(const StartReport& report) {
   const std::string_view processors_path = reading.values().has_legacy_overrides()
                                                ? "overrides.<legacy>.metrics_generator_processors"
                                                : "overrides.defaults.metrics_generator.processors";
-  const unsigned facts = collect_generator_facts(report.scene()) |
-                         collect_processor_facts(reading.node(processors_path), reading.version());
+  const unsigned facts = generator_fact_bits(report.scene()) |
+                         processor_fact_bits(reading.node(processors_path), reading.version());
   const auto* const rule =
       std::ranges::find_if(idle_generator_rules, [&](const IdleGeneratorRule& candidate) {
         return (facts & candidate.all_of) == candidate.all_of && (facts & candidate.any_of) != 0 &&
@@ -144,9 +144,10 @@ void check_generator(const StartReport& report) {
       });
   if (rule == idle_generator_rules.end()) return;
   const bool has_own_field = !rule->field.empty() && reading.values().mentions("metrics_generator");
-  report_at(code::config_idle_generator, has_own_field ? rule->field : processors_path,
-            Message{std::string(rule->message), std::string(rule->hint)}.about({rule->hint_path}),
-            report);
+  report_at_field(
+      code::config_idle_generator, has_own_field ? rule->field : processors_path,
+      Message{std::string(rule->message), std::string(rule->hint)}.about({rule->hint_path}),
+      report);
 }
 
 }  // namespace tempo_admission::tempo

@@ -40,7 +40,7 @@ VersionSet versions_with_program(std::string_view program) {
 
 }  // namespace
 
-bool image_lacks(std::string_view program, Version version) {
+bool tempo_image_lacks_program(std::string_view program, Version version) {
   return versions_with_program(program).holds_for(version) == VersionSet::Holds::never;
 }
 
@@ -65,7 +65,7 @@ std::string_view find_writable_ancestor(std::string_view directory, std::string_
   return found == world_writable_directories.end() ? "" : *found;
 }
 
-bool may_enter_home(std::string_view user, Version version) {
+bool can_user_enter_tempo_home(std::string_view user, Version version) {
   return user == tempo_user_id || !with_private_home.contains(version);
 }
 

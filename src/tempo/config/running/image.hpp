@@ -16,7 +16,7 @@ inline constexpr std::string_view tempo_home_directory = "/var/tempo/";
 // Returns whether `program` is certainly missing from Grafana's image. If `version` stands for
 // several patch releases, it must be missing from all of them. `program` is a path, or a name to
 // look up in PATH.
-[[nodiscard]] bool image_lacks(std::string_view program, Version version);
+[[nodiscard]] bool tempo_image_lacks_program(std::string_view program, Version version);
 
 // Returns the container's numeric user ID, or an empty string if the user is root or unknown.
 [[nodiscard]] std::string unprivileged_user_of(const TempoContainer& container, Version version);
@@ -27,6 +27,6 @@ inline constexpr std::string_view tempo_home_directory = "/var/tempo/";
                                                       std::string_view user, Version version);
 
 // Returns whether the user can reach volumes that are mounted below `tempo_home_directory`.
-[[nodiscard]] bool may_enter_home(std::string_view user, Version version);
+[[nodiscard]] bool can_user_enter_tempo_home(std::string_view user, Version version);
 
 }  // namespace tempo_admission::tempo

@@ -60,7 +60,7 @@ bool is_usual_http_port(std::int64_t port) {
   return port == 80 || port == 3100 || port == 3200;
 }
 
-std::optional<std::int64_t> fixed_http_port(const TempoContainer& container) {
+std::optional<std::int64_t> http_port_hard_coded_by_chart(const TempoContainer& container) {
   constexpr std::int64_t chart_http_port = 3200;
   for (const ExposedPort& port : container.ports)
     if (port.is_of_chart && is_usual_http_port(port.number)) return port.number;

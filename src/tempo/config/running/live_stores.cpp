@@ -25,8 +25,8 @@ std::optional<std::int64_t> count_live_stores(std::span<const TempoContainer> co
 
 }  // namespace
 
-std::optional<Diagnostic> check_fewer_live_stores(std::span<const TempoContainer> before,
-                                                  std::span<const TempoContainer> after) {
+std::optional<Diagnostic> check_live_store_scale_down(std::span<const TempoContainer> before,
+                                                      std::span<const TempoContainer> after) {
   const auto old_count = count_live_stores(before);
   const auto new_count = count_live_stores(after);
   if (!old_count || !new_count || *new_count >= *old_count) return std::nullopt;

@@ -39,7 +39,7 @@ void check_memory_ballast(const StartReport& report) {
   for (const TempoContainer& container : report.reading().settings().containers)
     if (ballast_fills_memory_limit(container)) names.emplace_back(container.name);
   if (names.empty()) return;
-  report_at(
+  report_at_field(
       code::manifest_memory_ballast, "-mem-ballast-size-mbs",
       {"the memory ballast of " + summarize_names(names) +
            " is at least its memory limit: it is OOM-killed under load, before Go collects garbage",

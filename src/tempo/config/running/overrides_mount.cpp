@@ -14,7 +14,7 @@
 namespace tempo_admission::tempo {
 namespace {
 
-bool may_be_mounted(std::string_view file, const TempoContainer& container) {
+bool is_file_possibly_mounted(std::string_view file, const TempoContainer& container) {
   if (!container.has_released_image || !container.mount_paths) return true;
   const std::string normalized_path = normalize_directory(file, container.directory);
   return std::ranges::any_of(*container.mount_paths, [&](const std::string& mount) {
@@ -35,14 +35,15 @@ void check_overrides_mount(const StartReport& report) {
     const bool reads_file =
         (modules_of(target_of(container, reading), reading.version()) & module::overrides) != 0 &&
         !container.may_set("config.per-user-override-config");
-    if (reads_file && !may_be_mounted(file, container)) names.emplace_back(container.name);
+    if (reads_file && !is_file_possibly_mounted(file, container))
+      names.emplace_back(container.name);
   }
   if (names.empty()) return;
-  report_at(code::manifest_unmounted_overrides, field,
-            {"no volume of " + summarize_names(names) +
-                 " provides the file of overrides: Tempo would not start",
-             "mount its ConfigMap or its directory in every component, or correct the path"},
-            report);
+  report_at_field(code::manifest_unmounted_overrides, field,
+                  {"no volume of " + summarize_names(names) +
+                       " provides the file of overrides: Tempo would not start",
+                   "mount its ConfigMap or its directory in every component, or correct the path"},
+                  report);
 }
 
 }  // namespace tempo_admission::tempo

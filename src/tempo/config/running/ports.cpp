@@ -90,7 +90,7 @@ class PortCheck {
  public:
   explicit PortCheck(const StartReport& report) : report_(report), reading_(report.reading()) {
     for (const TempoContainer& container : reading_.settings().containers)
-      if (runs_target(container, "distributor", reading_)) add_distributor(container);
+      if (runs_target(container, "distributor", reading_)) record_distributor_ports(container);
     for (const auto& [path, flag] :
          {std::pair(http_port_path, http_port_flag), std::pair(grpc_port_path, grpc_port_flag)})
       if (const auto port = reading_.number(path); port && !may_have_flag(flag, reading_))
@@ -125,7 +125,7 @@ class PortCheck {
     std::string_view host;
   };
 
-  void add_distributor(const TempoContainer& container) {
+  void record_distributor_ports(const TempoContainer& container) {
     has_distributor_pods_ |= !container.is_scaled_to_zero();
     for (const ExposedPort& port : container.ports) {
       exposed_ports_.emplace(port.number, port.by);
@@ -154,11 +154,11 @@ class PortCheck {
     for (const Listener& receiver : receivers.without_protocols) {
       const bool is_otlp = receiver.default_port == default_otlp_grpc_port;
       if (!is_otlp && !receivers.listeners.empty()) continue;
-      report_listener(code::config_unreachable_receiver, receiver,
-                      {.message = in_quotes(is_otlp ? "otlp" : "jaeger") +
-                                  " has no protocols, so it receives no traces",
-                       .hint = missing_protocols_hint(receiver),
-                       .impact = outage_if(no_span_can_arrive_)});
+      report_at_listener_endpoint(code::config_unreachable_receiver, receiver,
+                                  {.message = in_quotes(is_otlp ? "otlp" : "jaeger") +
+                                              " has no protocols, so it receives no traces",
+                                   .hint = missing_protocols_hint(receiver),
+                                   .impact = outage_if(no_span_can_arrive_)});
     }
   }
 
@@ -167,11 +167,11 @@ class PortCheck {
                                                      : "server.grpc_listen_address");
   }
 
-  void report_listener(const FindingInfo& code, const Listener& listener,
-                       const Message& message) const {
+  void report_at_listener_endpoint(const FindingInfo& code, const Listener& listener,
+                                   const Message& message) const {
     const auto node =
         listener.endpoint && !listener.endpoint.is_null() ? listener.endpoint : listener.key;
-    if (!node) return report_at(code, listener.path, message, report_);
+    if (!node) return report_at_field(code, listener.path, message, report_);
     reading_.report().add(code, position_of(node), Path{.name = listener.path},
                           [&] { return message; });
   }
@@ -197,7 +197,7 @@ class PortCheck {
     const auto address = parse_listen_address(listener, reading_.version());
     if (is_udp(listener) && !is_udp_chart_default_ && address.state != Address::State::invalid &&
         distributor_requires_tenant())
-      return report_listener(
+      return report_at_listener_endpoint(
           code::config_udp_without_tenant, listener,
           Message{"every span sent to " + in_quotes(last_of(listener.path)) +
                       " is dropped without an error: UDP cannot carry X-Scope-OrgID, which "
@@ -206,17 +206,19 @@ class PortCheck {
               .with(outage_if(has_only_udp_ && has_distributor_pods_)));
     if (address.state == Address::State::known) {
       check_port_conflict(listener, address);
-      check_cluster_ip_host(listener, address);
-      return check_loopback(listener, address);
+      check_receiver_binds_to_service_name(listener, address);
+      return check_receiver_on_localhost(listener, address);
     }
     knows_receivers_ = false;
     const auto hint = "write endpoint: 0.0.0.0:" + std::to_string(listener.default_port);
     if (address.state == Address::State::invalid)
-      report_listener(code::config_invalid_receiver, listener,
-                      {"the endpoint must be HOST:PORT: the distributor would not start", hint});
+      report_at_listener_endpoint(
+          code::config_invalid_receiver, listener,
+          {"the endpoint must be HOST:PORT: the distributor would not start", hint});
     if (address.state == Address::State::empty)
-      report_listener(code::config_unreachable_receiver, listener,
-                      {"empty endpoint: the receiver may listen on a random port", hint});
+      report_at_listener_endpoint(
+          code::config_unreachable_receiver, listener,
+          {"empty endpoint: the receiver may listen on a random port", hint});
   }
 
   void check_port_conflict(const Listener& listener, const Address& address) {
@@ -232,7 +234,7 @@ class PortCheck {
     // Services target the default ports, so suggest the receiver's default port if it is free.
     const bool has_free_default =
         listener.default_port != 0 && !bound_ports_.contains(listener.default_port);
-    report_listener(
+    report_at_listener_endpoint(
         code::config_invalid_receiver, listener,
         Message{
             "port " + std::to_string(address.port) + " is taken: the distributor would not start",
@@ -244,7 +246,8 @@ class PortCheck {
 
   // Reports a receiver that binds to the name of a Kubernetes Service, because no pod has the
   // cluster IP. Under Compose, a service's name is the container's own address, so it is fine.
-  void check_cluster_ip_host(const Listener& listener, const Address& address) const {
+  void check_receiver_binds_to_service_name(const Listener& listener,
+                                            const Address& address) const {
     const auto labels = names_in_path(address.host);
     if (address.host.empty() || address.is_loopback() ||
         !cluster_ip_names_.contains(labels.front()) || (labels.size() > 2 && labels[2] != "svc"))
@@ -256,7 +259,7 @@ class PortCheck {
     message.detail = Detail::fails_to_start;
     message.impact = outage_if(has_distributor_pods_);
     message.fix = {std::string(listener.endpoint.as_string()), '"' + wildcard_endpoint + '"'};
-    report_listener(code::config_unreachable_receiver, listener, message);
+    report_at_listener_endpoint(code::config_unreachable_receiver, listener, message);
   }
 
   [[nodiscard]] bool has_chart_distributor_service() const {
@@ -276,7 +279,7 @@ class PortCheck {
   // Reports a receiver that listens only on localhost. That may be intended if the user wrote the
   // endpoint, or configured no receivers at all. In those two cases, it is reported only if a
   // Service or similar exposes the port.
-  void check_loopback(const Listener& listener, const Address& address) const {
+  void check_receiver_on_localhost(const Listener& listener, const Address& address) const {
     // The `tempo` chart always renders an empty `opencensus` receiver and exposes its port.
     if (last_of(listener.path) == "opencensus" && !listener.endpoint) return;
     const auto exposed = exposed_ports_.find(address.port);
@@ -300,7 +303,7 @@ class PortCheck {
     } else {
       message.new_entry = "endpoint: \"" + wildcard_endpoint + '"';
     }
-    report_listener(code::config_unreachable_receiver, listener, message);
+    report_at_listener_endpoint(code::config_unreachable_receiver, listener, message);
   }
 
   // Reports a distributor that no other pod can send spans to, because it has only Tempo's default
@@ -321,7 +324,7 @@ class PortCheck {
         std::ranges::none_of(reading_.settings().containers, has_own_pod))
       return;
     constexpr std::string_view endpoint = "distributor.receivers.otlp.protocols.grpc.endpoint";
-    report_at(
+    report_at_field(
         code::config_unreachable_receiver, "distributor.receivers",
         Message{.message =
                     "no span can arrive: the distributor has no receiver that other pods can reach",
@@ -343,14 +346,15 @@ class PortCheck {
     const auto exposed_port = std::to_string(port.number);
     const bool is_http_port_exposed =
         std::ranges::count(container.ports, *http_port, &ExposedPort::number) > 0;
-    report_at(code::config_closed_port, http_port_path,
-              Message{port.by + " targets port " + exposed_port + ", but Tempo listens on " +
-                          std::to_string(*http_port) + ": queries and scrapes are refused",
-                      port_change_hint(fixed_http_port(container).value_or(*http_port), *http_port,
-                                       container)}
-                  .with(outage_if(!is_http_port_exposed && !container.is_scaled_to_zero()))
-                  .about({has_flag ? "" : http_port_path}),
-              report_);
+    report_at_field(
+        code::config_closed_port, http_port_path,
+        Message{port.by + " targets port " + exposed_port + ", but Tempo listens on " +
+                    std::to_string(*http_port) + ": queries and scrapes are refused",
+                port_change_hint(http_port_hard_coded_by_chart(container).value_or(*http_port),
+                                 *http_port, container)}
+            .with(outage_if(!is_http_port_exposed && !container.is_scaled_to_zero()))
+            .about({has_flag ? "" : http_port_path}),
+        report_);
   }
 
   // Returns false only if the container certainly does not listen on `port`. A receiver with an
@@ -388,14 +392,15 @@ class PortCheck {
         "asks port " + probed_port + ", but Tempo listens on " + std::to_string(http_port),
         container.may_get_sidecar && !is_tempo_port ? Detail::probes_sidecar
                                                     : Detail::probes_closed_port);
-    message.hint =
-        port_change_hint(fixed_http_port(container).value_or(http_port), http_port, container);
+    message.hint = port_change_hint(http_port_hard_coded_by_chart(container).value_or(http_port),
+                                    http_port, container);
     const auto exposed = std::ranges::find(container.ports, port.number, &ExposedPort::number);
     if (exposed != container.ports.end())
       message.message += "; " + exposed->by + " targets port " + probed_port + " too";
-    report_at(code::config_closed_port, http_port_path,
-              std::move(message).about({container.may_set(http_port_flag) ? "" : http_port_path}),
-              report_);
+    report_at_field(
+        code::config_closed_port, http_port_path,
+        std::move(message).about({container.may_set(http_port_flag) ? "" : http_port_path}),
+        report_);
   }
 
   [[nodiscard]] bool is_bound_by_tempo(std::int64_t port) const {
@@ -411,14 +416,14 @@ class PortCheck {
     const std::string endpoint = std::string("distributor.receivers.otlp.protocols.") +
                                  (port.number == default_otlp_grpc_port ? "grpc" : "http") +
                                  ".endpoint";
-    report_at(code::config_closed_port, "distributor.receivers",
-              Message{port.by + " targets port " + number +
-                          ", where no receiver listens: traces sent there are refused",
-                      "set " + in_quotes(endpoint) + " to 0.0.0.0:" + number +
-                          (port.is_of_chart ? "" : ", or remove the port")}
-                  .with(outage_if(no_span_can_arrive_))
-                  .about({endpoint}),
-              report_);
+    report_at_field(code::config_closed_port, "distributor.receivers",
+                    Message{port.by + " targets port " + number +
+                                ", where no receiver listens: traces sent there are refused",
+                            "set " + in_quotes(endpoint) + " to 0.0.0.0:" + number +
+                                (port.is_of_chart ? "" : ", or remove the port")}
+                        .with(outage_if(no_span_can_arrive_))
+                        .about({endpoint}),
+                    report_);
   }
 
   const StartReport& report_;

@@ -44,7 +44,8 @@ class ProbedServer {
     const auto unless_sidecar = [&](Detail detail) {
       return may_get_sidecar ? Detail::probes_sidecar : detail;
     };
-    if (port.scheme == ProbedPort::Scheme::http && has_pem("cert") && has_pem("key"))
+    if (port.scheme == ProbedPort::Scheme::http && has_tls_cert_or_key("cert") &&
+        has_tls_cert_or_key("key"))
       return plain_http_failure();
     if (port.scheme != ProbedPort::Scheme::none && !serves_path(port.path))
       return ProbeFailure{field_path("http_path_prefix"), Detail::probes_prefixed_path,
@@ -82,7 +83,7 @@ class ProbedServer {
     return text.find("${") == std::string_view::npos ? text : "";
   }
 
-  [[nodiscard]] bool has_pem(const std::string& name) const {
+  [[nodiscard]] bool has_tls_cert_or_key(const std::string& name) const {
     const std::string field = "http_tls_config." + name;
     return !field_text(field).empty() || !field_text(field + "_file").empty();
   }
@@ -161,7 +162,7 @@ void check_probed_servers(const StartReport& report) {
       if (!failure || !reported.emplace(failure->field, failure->detail).second) continue;
       Message message = build_probe_message(port, container, failure->problem, failure->detail);
       message.hint = failure->hint;
-      report_at(code::config_closed_port, failure->field, message, report);
+      report_at_field(code::config_closed_port, failure->field, message, report);
     }
 }
 

@@ -26,7 +26,7 @@ constexpr std::string_view default_health_port = "3200";  // Source: cmd/tempo/h
 
 // Returns whether a volume may provide `program`. A name without a path may be in any mounted "bin"
 // directory.
-bool may_be_mounted(const std::string& program, const TempoContainer& container) {
+bool is_program_possibly_mounted(const std::string& program, const TempoContainer& container) {
   const bool is_name = program.find('/') == std::string::npos;
   if (is_name && container.environment.contains("PATH")) return true;
   return std::ranges::any_of(container.file_systems, [&](const FileSystem& mount) {
@@ -71,7 +71,7 @@ std::string probe_replacement_hint(const Probe& probe, const std::string& port, 
   if (version >= Version::v3_0)
     return "write test: [CMD, /tempo, -health" +
            (port == default_health_port ? "" : ", \"-health.url=" + url + '"') + ']';
-  if (!image_lacks("wget", version))
+  if (!tempo_image_lacks_program("wget", version))
     return "write test: [CMD, wget, -q, --spider, \"" + url + "\"]";
   return "remove the healthcheck and each 'condition: service_healthy' that needs it; poll /ready "
          "from another service instead";
@@ -82,11 +82,11 @@ std::string probe_replacement_hint(const Probe& probe, const std::string& port, 
 std::string explain_command_failure(const std::vector<std::string>& words,
                                     const TempoContainer& container, const ConfigReading& reading) {
   if (words.empty() || words[0].find_first_of("${=(") != std::string::npos ||
-      may_be_mounted(words[0], container))
+      is_program_possibly_mounted(words[0], container))
     return {};
   const auto tempo_release = "Tempo " + exact_name(reading.version());
   // Quote only up to the first space, because the rest may be a credential.
-  if (image_lacks(words[0], reading.version()))
+  if (tempo_image_lacks_program(words[0], reading.version()))
     return "runs " + quoted_excerpt(words[0].substr(0, words[0].find(' '))) +
            (is_shell(words[0]) ? ", a shell that" : ", which") + " the image of " + tempo_release +
            " lacks";
@@ -124,13 +124,14 @@ void check_probes(const StartReport& report) {
         is_one_of(key, {"livenessProbe", "readinessProbe", "startupProbe"});
     // The kubelet kills a container whose postStart hook fails.
     const bool prevents_start = key == "lifecycle.postStart";
-    report_at(code::manifest_health_check, key,
-              {.message = in_quotes(key) + ' ' + problem + ": it always fails in " +
-                          summarize_names(containers.names),
-               .hint = hint,
-               .detail = prevents_start ? Detail::fails_to_start : Detail::none,
-               .impact = outage_if((is_kubelet_probe || prevents_start) && containers.has_pods)},
-              report);
+    report_at_field(
+        code::manifest_health_check, key,
+        {.message = in_quotes(key) + ' ' + problem + ": it always fails in " +
+                    summarize_names(containers.names),
+         .hint = hint,
+         .detail = prevents_start ? Detail::fails_to_start : Detail::none,
+         .impact = outage_if((is_kubelet_probe || prevents_start) && containers.has_pods)},
+        report);
   }
 }
 

@@ -60,7 +60,7 @@ enum class Shape : std::uint8_t {
   kafka_signal
 };
 
-[[nodiscard]] constexpr bool is_block_shape(Shape shape) {
+[[nodiscard]] constexpr bool is_mapping_type(Shape shape) {
   return shape >= Shape::receivers;
 }
 

@@ -34,7 +34,7 @@ using yaml::NodeKind;
 
 constexpr std::string_view distributor_fails_suffix = ": the distributor would not start";
 
-bool has_strict_type(Shape shape, const yaml::Scalar& value) {
+bool matches_type_without_conversion(Shape shape, const yaml::Scalar& value) {
   const bool is_text = std::holds_alternative<std::string>(value);
   const bool is_boolean = std::holds_alternative<bool>(value);
   if (shape == Shape::flag) return is_boolean;
@@ -45,18 +45,18 @@ bool has_strict_type(Shape shape, const yaml::Scalar& value) {
 // Returns whether the Collector accepts the scalar for a field of this type. Before Tempo 2.7, it
 // converts scalars to the field's type. For those versions, a number field rejects here only the
 // likely mistake: a size with a unit, such as "4MB".
-bool fits_scalar(Shape shape, const yaml::Scalar& value, Version version) {
+bool scalar_fits_field_type(Shape shape, const yaml::Scalar& value, Version version) {
   const auto* text = std::get_if<std::string>(&value);
   if (text != nullptr && shape == Shape::duration) return parse_go_duration(*text).has_value();
-  if (version >= Version::v2_7) return has_strict_type(shape, value);
+  if (version >= Version::v2_7) return matches_type_without_conversion(shape, value);
   return text == nullptr || shape != Shape::number || text->find_first_of("GMKgmk") == text->npos;
 }
 
 // Returns whether the node has the type that `shape` requires. `node` must not be a YAML null.
-bool fits_shape(Shape shape, GoNode node, Version version) {
+bool node_fits_field_type(Shape shape, GoNode node, Version version) {
   if (shape == Shape::anything) return true;
-  if (is_block_shape(shape)) return node.kind() == NodeKind::mapping;
-  if (node.kind() == NodeKind::scalar) return fits_scalar(shape, node.value(), version);
+  if (is_mapping_type(shape)) return node.kind() == NodeKind::mapping;
+  if (node.kind() == NodeKind::scalar) return scalar_fits_field_type(shape, node.value(), version);
   return shape == Shape::list &&
          (node.kind() == NodeKind::sequence || (version < Version::v2_7 && node.size() == 0));
 }
@@ -70,7 +70,8 @@ Message receiver_type_error_message(const ReceiverField& field) {
   };
   if (field.port != 0)
     return must_be("a mapping", "write endpoint: 0.0.0.0:" + std::to_string(field.port) + " in it");
-  if (is_block_shape(field.shape)) return must_be("a mapping", "write 'key: value' lines below it");
+  if (is_mapping_type(field.shape))
+    return must_be("a mapping", "write 'key: value' lines below it");
   if (field.shape == Shape::number) return must_be("a number", "write it without quotes or a unit");
   if (field.shape == Shape::flag) return must_be("true or false", "write it without quotes");
   if (field.shape == Shape::duration) return must_be("a duration", "write a unit: h, m, s or ms");
@@ -131,21 +132,21 @@ class ReceiverReader {
       receivers_.is_whole = false;
     else if (field == nullptr)
       report_unknown(block, name, entry.key, path);
-    else if (check_field_version(block, *field, entry.key, path))
+    else if (check_field_exists_in_version(block, *field, entry.key, path))
       read_value(*field, entry, path);
   }
 
   void read_value(const ReceiverField& field, const yaml::GoEntry& entry, const Path& path) {
     const GoNode value = entry.value;
     if (has_env_syntax(value)) {
-      receivers_.is_whole = receivers_.is_whole && !is_block_shape(field.shape);
+      receivers_.is_whole = receivers_.is_whole && !is_mapping_type(field.shape);
       return;
     }
-    if (!value.is_null() && !fits_shape(field.shape, value, reading_.version()))
+    if (!value.is_null() && !node_fits_field_type(field.shape, value, reading_.version()))
       return report_error(code::config_invalid_receiver, value, path,
                           [&] { return receiver_type_error_message(field); });
     if (field.shape == Shape::duration) check_bare_duration(value, path, "", reading_);
-    if (!is_block_shape(field.shape)) return;
+    if (!is_mapping_type(field.shape)) return;
     read_block(field.shape, value, path);
     if (field.port != 0) record_listener(field, entry, path);
     if (field.shape == Shape::otlp || field.shape == Shape::jaeger)
@@ -178,12 +179,13 @@ class ReceiverReader {
   // Reports a field that this Tempo version lacks. The version may stand for several patch
   // releases; if only some of them lack the field, the finding is a warning. Returns whether the
   // field may exist.
-  bool check_field_version(Shape block, const ReceiverField& field, GoNode key, const Path& path) {
+  bool check_field_exists_in_version(Shape block, const ReceiverField& field, GoNode key,
+                                     const Path& path) {
     const auto version = reading_.version();
     const auto holds = field.versions.holds_for(version);
     if (holds == VersionSet::Holds::always) return true;
     const bool is_certain = holds == VersionSet::Holds::never;
-    FindingInfo info = unknown_name_code(block);
+    FindingInfo info = finding_code_for_unknown_key(block);
     if (!is_certain) info.effect = Effect::warning;
     report_error(info, key, path, [&] {
       const auto* const prefix = block == Shape::receivers ? "no receiver " : "no field ";
@@ -200,7 +202,7 @@ class ReceiverReader {
   void report_unknown(Shape block, std::string_view name, GoNode key, const Path& path) {
     constexpr std::uint64_t cost_per_hint = 60'000;  // instructions
     receivers_.is_whole = false;
-    report_error(unknown_name_code(block), key, path, [&] {
+    report_error(finding_code_for_unknown_key(block), key, path, [&] {
       const auto* const prefix = block == Shape::receivers ? "unknown receiver " : "unknown field ";
       Message message{
           prefix + quoted_excerpt(key.as_string()) + std::string(distributor_fails_suffix), ""};
@@ -229,7 +231,7 @@ class ReceiverReader {
     if (message.fix || message.hint.empty()) message.hint = did_you_mean(name, known_names);
   }
 
-  static const FindingInfo& unknown_name_code(Shape block) {
+  static const FindingInfo& finding_code_for_unknown_key(Shape block) {
     return block == Shape::receivers ? code::config_unknown_value : code::config_invalid_receiver;
   }
 

@@ -45,7 +45,7 @@ void check_join_members(const StartReport& report) {
   const auto& reading = report.reading();
   const auto members = reading.node(join_members);
   const Path path{.name = join_members};
-  const Impact sole_member_impact = outage_if(knows_all_components(reading));
+  const Impact sole_member_impact = outage_if(are_all_tempo_components_known(reading));
   if (members && members.kind() == yaml::NodeKind::scalar)
     return check_join_member(members, path, sole_member_impact, reading);
   if (members && members.size() > 0) {
@@ -57,9 +57,9 @@ void check_join_members(const StartReport& report) {
   const auto store =
       reading.text(reading.version() < Version::v3_0 ? "ingester.lifecycler.ring.kvstore.store"
                                                      : "live_store.partition_ring.kvstore.store");
-  if (store != "memberlist" || !knows_all_components(reading)) return;
+  if (store != "memberlist" || !are_all_tempo_components_known(reading)) return;
   if (may_have_flag("memberlist.host-port", reading)) return;
-  report_at(
+  report_at_field(
       code::config_broken_ring, join_members,
       Message{"no join_members: the pods do not find each other, and traces are refused",
               "list a headless Service of all pods in 'memberlist.join_members', as dns+NAME:7946"}
@@ -84,7 +84,7 @@ void check_quorum(const StartReport& report) {
   }
   const auto needed = *factor == 2 ? 1 : *factor / 2 + 1;
   if (ingesters == 0 || ingesters >= needed) return;
-  report_at(
+  report_at_field(
       code::config_broken_ring, path,
       Message{"every trace is refused: replication factor " + std::to_string(*factor) + " needs " +
                   std::to_string(needed) + " ingesters, and the workloads have " +
@@ -100,7 +100,7 @@ void check_single_binary_replicas(const StartReport& report) {
   const auto& reading = report.reading();
   for (const TempoContainer& container : reading.settings().containers)
     if (target_of(container, reading) == "all" && container.replicas > 1)
-      report_at(
+      report_at_field(
           code::config_broken_ring, "target",
           Message{std::to_string(*container.replicas) + " replicas of " + container.name +
                       " run the target 'all' and do not know each other: a query misses the recent "
@@ -113,8 +113,8 @@ void check_single_binary_replicas(const StartReport& report) {
 
 // Builds the message for a wrong number of block-builders. The hint never suggests removing any,
 // because the Kafka partitions of removed live-stores may still receive traces.
-Message block_builders_message(std::int64_t live_stores, std::int64_t needed,
-                               std::int64_t builders) {
+Message wrong_block_builder_count_message(std::int64_t live_stores, std::int64_t needed,
+                                          std::int64_t builders) {
   const std::string counts = std::to_string(live_stores) + " live-stores need " +
                              std::to_string(needed) + " block-builders, not " +
                              std::to_string(builders);
@@ -146,7 +146,7 @@ void check_builder_has_partitions(const StartReport& report) {
       may_have_flag("block-builder.partitions-per-instance", reading) ||
       may_have_flag("block-builder.assigned-partitions", reading))
     return;
-  report_at(
+  report_at_field(
       code::config_kafka_partitions, per_instance_path,
       Message{.message = "the block-builder has no partitions: it would not start, and no trace "
                          "would reach the storage",
@@ -175,14 +175,14 @@ void check_partitions(const StartReport& report) {
   const auto live_store_count = std::to_string(live_stores);
   if (partitions > 0 && partitions < live_stores &&
       reading.flag("ingest.kafka.auto_create_topic_enabled"))
-    report_at(code::config_kafka_partitions, topic_partitions_path,
-              Message{live_store_count + " live-stores need " + live_store_count +
-                          " partitions, but the topic is created with " +
-                          std::to_string(partitions) + ": traces for the others are refused",
-                      "set " + in_quotes(topic_partitions_path) + " to " + live_store_count +
-                          ", and add partitions to a topic that exists"}
-                  .about({topic_partitions_path}),
-              report);
+    report_at_field(code::config_kafka_partitions, topic_partitions_path,
+                    Message{live_store_count + " live-stores need " + live_store_count +
+                                " partitions, but the topic is created with " +
+                                std::to_string(partitions) + ": traces for the others are refused",
+                            "set " + in_quotes(topic_partitions_path) + " to " + live_store_count +
+                                ", and add partitions to a topic that exists"}
+                        .about({topic_partitions_path}),
+                    report);
   const auto partitions_per_builder =
       std::min(reading.number(per_instance_path).value_or(0), live_stores);
   const auto assigned = reading.node("block_builder.assigned_partitions");
@@ -192,8 +192,8 @@ void check_partitions(const StartReport& report) {
     return;
   if (const auto needed = (live_stores + partitions_per_builder - 1) / partitions_per_builder;
       builders != needed)
-    report_at(code::config_kafka_partitions, per_instance_path,
-              block_builders_message(live_stores, needed, builders), report);
+    report_at_field(code::config_kafka_partitions, per_instance_path,
+                    wrong_block_builder_count_message(live_stores, needed, builders), report);
 }
 
 }  // namespace

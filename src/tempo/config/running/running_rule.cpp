@@ -29,7 +29,7 @@ bool runs_target(const TempoContainer& container, std::string_view target,
          container_target == "scalable-single-binary";
 }
 
-bool knows_all_components(const ConfigReading& reading) {
+bool are_all_tempo_components_known(const ConfigReading& reading) {
   std::set<std::string_view> targets;
   for (const TempoContainer& container : reading.settings().containers) {
     const auto target = target_of(container, reading);
@@ -61,14 +61,14 @@ std::string normalize_directory(std::string_view path, std::string_view base_dir
   return (std::filesystem::path("/") / base_directory / path / "").lexically_normal().string();
 }
 
-void report_at(const FindingInfo& code, std::string_view path, const Message& message,
-               const StartReport& report) {
+void report_at_field(const FindingInfo& code, std::string_view path, const Message& message,
+                     const StartReport& report) {
   const auto name = path_in_file(path);
   report.reading().report().add(code, report.place_for(name), Path{.name = name},
                                 [&] { return message; });
 }
 
-void check_trace_size(const StartReport& report) {
+void check_max_trace_fits_grpc_messages(const StartReport& report) {
   const auto& reading = report.reading();
   for (const char* path :
        {"overrides.defaults.global.max_bytes_per_trace", "overrides.<legacy>.max_bytes_per_trace"})
@@ -76,7 +76,7 @@ void check_trace_size(const StartReport& report) {
       if (auto finding =
               check_message_sizes(reading.number(path).value_or(0),
                                   [&](std::string_view field) { return reading.number(field); }))
-        report_at(
+        report_at_field(
             code::config_message_size, path,
             {.message = finding->message, .hint = finding->hint, .hint_paths = finding->hint_paths},
             report);
@@ -98,8 +98,8 @@ void check_config_running(yaml::GoNode root, const ConfigReading& reading) {
   check_generator(report);
   check_ring(report);
   check_storage(report);
-  check_trace_size(report);
-  if (root) check_variables(root, reading);
+  check_max_trace_fits_grpc_messages(report);
+  if (root) check_unexpanded_variables(root, reading);
 }
 
 }  // namespace tempo_admission::tempo

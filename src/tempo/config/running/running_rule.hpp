@@ -51,13 +51,13 @@ void check_generator(const StartReport& report);
 void check_redis(const StartReport& report);
 void check_ring(const StartReport& report);
 void check_storage(const StartReport& report);
-void check_trace_size(const StartReport& report);
+void check_max_trace_fits_grpc_messages(const StartReport& report);
 void check_flags(const StartReport& report);
 void check_memory_ballast(const StartReport& report);
 void check_probes(const StartReport& report);
 void check_directories(const StartReport& report);
 void check_overrides_mount(const StartReport& report);
-void check_variables(yaml::GoNode root, const ConfigReading& reading);
+void check_unexpanded_variables(yaml::GoNode root, const ConfigReading& reading);
 
 // Returns whether the container has this target, or a target such as `all` that includes it.
 [[nodiscard]] bool runs_target(const TempoContainer& container, std::string_view target,
@@ -65,7 +65,7 @@ void check_variables(yaml::GoNode root, const ConfigReading& reading);
 // Returns whether the containers seem to be a complete distributed Tempo: they include a
 // distributor, and an ingester or a live-store. Otherwise, more containers may be defined in other
 // files.
-[[nodiscard]] bool knows_all_components(const ConfigReading& reading);
+[[nodiscard]] bool are_all_tempo_components_known(const ConfigReading& reading);
 // Returns the names of the flags in a Tempo command line that this version does not define.
 [[nodiscard]] std::vector<std::string_view> find_unknown_flags(
     const std::vector<std::string>& words, Version version);
@@ -96,7 +96,7 @@ struct AffectedContainers {
                                               std::string_view base_directory = {});
 
 // Reports a finding at the field `path`, or where that field would be if the file lacks it.
-void report_at(const FindingInfo& code, std::string_view path, const Message& message,
-               const StartReport& report);
+void report_at_field(const FindingInfo& code, std::string_view path, const Message& message,
+                     const StartReport& report);
 
 }  // namespace tempo_admission::tempo

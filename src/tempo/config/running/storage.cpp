@@ -72,11 +72,12 @@ void check_overrides_storage(const StartReport& report) {
   const auto block = reading.in_form("overrides.user_configurable_overrides.client.");
   for (const RequiredStorageField& row : required_storage_fields)
     if (is_storage_field_missing(row, block, reading))
-      report_at(code::config_empty_value, block + std::string(row.field),
-                {"'user_configurable_overrides' has no 'client." + std::string(row.field) +
-                     "': Tempo would not start; the value is not inherited from 'storage.trace'",
-                 storage_field_hint(row, "overrides")},
-                report);
+      report_at_field(
+          code::config_empty_value, block + std::string(row.field),
+          {"'user_configurable_overrides' has no 'client." + std::string(row.field) +
+               "': Tempo would not start; the value is not inherited from 'storage.trace'",
+           storage_field_hint(row, "overrides")},
+          report);
 }
 
 // The S3 client adds the bucket to the host or the path by itself, so the endpoint must not contain
@@ -92,7 +93,7 @@ void check_s3_endpoint(const StartReport& report) {
   if (!starts_with_bucket || reading.text("storage.trace.backend") != "s3" ||
       may_have_flag(path, reading))
     return;
-  report_at(
+  report_at_field(
       code::config_bucket_in_endpoint, path,
       {"the endpoint starts with the bucket, which Tempo adds again: it cannot list its blocks",
        "remove the bucket from the endpoint, so that it starts with 's3'"},
@@ -131,14 +132,15 @@ void check_scheduler_retention(const StartReport& report) {
   if (!worker_value || scheduler_value == worker_value || !is_intended ||
       may_override_worker_retention(reading))
     return;
-  report_at(code::config_scheduler_retention, scheduler_retention_path,
-            Message{"traces are deleted after " + duration_text(*worker_value) +
-                        ": the retention of the scheduler has no effect, and " +
-                        in_quotes(worker_retention_path) + " decides",
-                    "set " + in_quotes(worker_retention_path) + " to " +
-                        (scheduler_value ? duration_text(*scheduler_value) : "the same value")}
-                .about({worker_retention_path}),
-            report);
+  report_at_field(
+      code::config_scheduler_retention, scheduler_retention_path,
+      Message{"traces are deleted after " + duration_text(*worker_value) +
+                  ": the retention of the scheduler has no effect, and " +
+                  in_quotes(worker_retention_path) + " decides",
+              "set " + in_quotes(worker_retention_path) + " to " +
+                  (scheduler_value ? duration_text(*scheduler_value) : "the same value")}
+          .about({worker_retention_path}),
+      report);
 }
 
 }  // namespace
@@ -157,11 +159,11 @@ void check_storage(const StartReport& report) {
     if (!row.applies_to_traces || !is_storage_field_missing(row, block, reading) ||
         may_have_flag(path, reading))
       continue;
-    report_at(knows_flags ? code::config_empty_value : code::config_incomplete_storage, path,
-              {in_quotes(path) + " is not set: Tempo would not start" +
-                   (knows_flags ? "" : ", unless a flag sets it"),
-               storage_field_hint(row, "blocks")},
-              report);
+    report_at_field(knows_flags ? code::config_empty_value : code::config_incomplete_storage, path,
+                    {in_quotes(path) + " is not set: Tempo would not start" +
+                         (knows_flags ? "" : ", unless a flag sets it"),
+                     storage_field_hint(row, "blocks")},
+                    report);
   }
 }
 

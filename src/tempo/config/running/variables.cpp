@@ -43,7 +43,7 @@ void report_unexpanded_variables(yaml::GoNode node, const Path& path, int levels
 
 }  // namespace
 
-void check_variables(yaml::GoNode root, const ConfigReading& reading) {
+void check_unexpanded_variables(yaml::GoNode root, const ConfigReading& reading) {
   constexpr int max_field_depth = 12;
   std::vector<std::string_view> names;
   for (const TempoContainer& container : reading.settings().containers)

@@ -35,11 +35,11 @@ struct ClientChecker {
   VersionSet versions;
   StartReport& report;
 
-  [[nodiscard]] bool has_flag_for(std::string_view name) const {
+  [[nodiscard]] bool is_overridden_by_flag(std::string_view name) const {
     return is_left_to_flag(block.path + '.' + std::string(name), report.reading());
   }
   [[nodiscard]] bool may_be_set(std::string_view name) const {
-    return !block.fields.text(name).empty() || has_flag_for(name);
+    return !block.fields.text(name).empty() || is_overridden_by_flag(name);
   }
 
   // Reports that the field `name` contradicts another. A field with a variable is not reported,
@@ -55,8 +55,9 @@ struct ClientChecker {
          hint});
   }
 
-  void check_set_together(std::string_view first, std::string_view second) const {
-    if (block.fields.given({first, second}) != 1 || has_flag_for(first) || has_flag_for(second))
+  void check_both_or_neither_set(std::string_view first, std::string_view second) const {
+    if (block.fields.given({first, second}) != 1 || is_overridden_by_flag(first) ||
+        is_overridden_by_flag(second))
       return;
     report_conflict(block.fields.text(first).empty() ? second : first,
                     in_quotes(first) + " and " + in_quotes(second) + " must be set together",
@@ -65,8 +66,8 @@ struct ClientChecker {
 
   // Source: GetTLSConfig() in dskit.
   void check_tls() const {
-    if (!block.fields.flag("tls_enabled") || has_flag_for("tls_enabled")) return;
-    check_set_together("tls_cert_path", "tls_key_path");
+    if (!block.fields.flag("tls_enabled") || is_overridden_by_flag("tls_enabled")) return;
+    check_both_or_neither_set("tls_cert_path", "tls_key_path");
     check_tls_names(block, modules, versions, report);
   }
 };
@@ -87,19 +88,20 @@ constexpr auto sasl_sources = std::to_array<SaslSources>({
 void check_sasl(const ClientChecker& kafka) {
   constexpr std::string_view field = "sasl_mechanism";
   const BlockFields& fields = kafka.block.fields;
-  if (kafka.has_flag_for(field)) return;
+  if (kafka.is_overridden_by_flag(field)) return;
   const auto mechanism = fields.text(field);
   if (mechanism.starts_with("SCRAM-") &&
       !(kafka.may_be_set("sasl_username") && kafka.may_be_set("sasl_password")))
     kafka.report_conflict(field, "SCRAM needs 'sasl_username' and 'sasl_password'",
                           sasl_credentials_hint);
   if (mechanism == "AWS_MSK_IAM")
-    kafka.check_set_together("sasl_msk_iam_access_key", "sasl_msk_iam_secret_key");
+    kafka.check_both_or_neither_set("sasl_msk_iam_access_key", "sasl_msk_iam_secret_key");
   const auto* const row = std::ranges::find(sasl_sources, mechanism, &SaslSources::mechanism);
   if (row == sasl_sources.end()) return;
   const auto may_be_set = [&](std::string_view name) { return kafka.may_be_set(name); };
   const auto is_literal = [&](std::string_view name) {
-    return may_be_set(name) && !kafka.has_flag_for(name) && !has_env_syntax(fields.last(name));
+    return may_be_set(name) && !kafka.is_overridden_by_flag(name) &&
+           !has_env_syntax(fields.last(name));
   };
   if (std::ranges::none_of(row->fields, may_be_set) ||
       std::ranges::count_if(row->fields, is_literal) > 1)

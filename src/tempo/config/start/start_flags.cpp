@@ -35,7 +35,7 @@ constexpr auto startup_field_flags = std::to_array<FieldFlag>({
      module::live_store},
 });
 
-bool is_flag_set_wherever_used(const FieldFlag& row, const ConfigReading& reading) {
+bool is_flag_set_in_all_relevant_containers(const FieldFlag& row, const ConfigReading& reading) {
   bool is_used = false;
   for (const TempoContainer& container : reading.settings().containers) {
     if ((modules_of(target_of(container, reading), reading.version()) & row.used_by) == 0) continue;
@@ -54,11 +54,11 @@ bool is_left_to_flag(std::string_view field, const ConfigReading& reading) {
   if (constexpr std::string_view kafka = "ingest.kafka."; field.starts_with(kafka)) {
     std::string flag = "ingest." + std::string(field.substr(kafka.size()));
     std::ranges::replace(flag, '_', '-');
-    return is_flag_set_wherever_used({field, flag, module::distributor}, reading);
+    return is_flag_set_in_all_relevant_containers({field, flag, module::distributor}, reading);
   }
   const FieldFlag* row = std::ranges::find(startup_field_flags, field, &FieldFlag::field);
   if (row == startup_field_flags.end()) row = find_field_flag(field);
-  return row != nullptr && is_flag_set_wherever_used(*row, reading);
+  return row != nullptr && is_flag_set_in_all_relevant_containers(*row, reading);
 }
 
 }  // namespace tempo_admission::tempo

@@ -28,7 +28,7 @@ bool is_word_character(char c) {
 
 // Returns whether `text` is a classic (ASCII) Prometheus label name. It may also refer to regex
 // groups as $1, $name or ${name}.
-bool is_label_template(std::string_view text) {
+bool is_label_name_with_regex_groups(std::string_view text) {
   if (text.empty() || is_digit(text.front())) return false;
   while (!text.empty()) {
     const bool has_braces = text.starts_with("${");
@@ -134,11 +134,13 @@ class RelabelRule {
 }  // namespace
 
 TypeFault check_relabel_of_templates(GoNode node, TenantRegexes&) {
-  return RelabelRule(node).find_error({is_label_template, is_label_name, is_label_template});
+  return RelabelRule(node).find_error(
+      {is_label_name_with_regex_groups, is_label_name, is_label_name_with_regex_groups});
 }
 
 TypeFault check_relabel_of_classic_names(GoNode node, TenantRegexes&) {
-  return RelabelRule(node).find_error({is_label_template, is_label_name, is_label_name});
+  return RelabelRule(node).find_error(
+      {is_label_name_with_regex_groups, is_label_name, is_label_name});
 }
 
 TypeFault check_relabel_of_utf8_names(GoNode node, TenantRegexes&) {
