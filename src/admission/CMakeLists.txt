@@ -7,8 +7,8 @@ add_room(admission
     manifest.cpp
     mounted_files.cpp
     operator_resource.cpp
+    parsing_cost.cpp
     pod_template.cpp
-    reading_cost.cpp
     rollout.cpp
     running_pods.cpp
     test_run.cpp

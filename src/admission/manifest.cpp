@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-#include "admission/reading_cost.hpp"
+#include "admission/parsing_cost.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/json_value.hpp"

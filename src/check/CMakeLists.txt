@@ -27,6 +27,7 @@ add_room(check
     input/strings_only.cpp
     json_conversion.cpp
     judge/chart_config.cpp
+    judge/duplicate_tenants.cpp
     judge/gaps.cpp
     judge/impacts.cpp
     judge/input_checker.cpp
@@ -37,11 +38,8 @@ add_room(check
     judge/open_gateways.cpp
     judge/provisioning.cpp
     judge/scrape_findings.cpp
-    policy_in_use.cpp
-    scrape_targets.cpp
     judge/served_metrics.cpp
     judge/shared_stores.cpp
-    judge/tenants_twice.cpp
     judge/unfinished_fixes.cpp
     judge/unread_retention.cpp
     judge/upgrade_start.cpp
@@ -53,7 +51,7 @@ add_room(check
     links.cpp
     mounted_config_maps.cpp
     next_edit.cpp
-    place/chart_words.cpp
+    place/chart_messages.cpp
     place/excerpt.cpp
     place/place.cpp
     place/shared_files.cpp
@@ -61,11 +59,11 @@ add_room(check
     place/source_map.cpp
     place/trace.cpp
     plan.cpp
+    policy_in_use.cpp
     rendered.cpp
-    resolved_installation.cpp
+    resolve/chart_generated_files.cpp
     resolve/listing.cpp
     resolve/loose_file.cpp
-    resolve/made_files.cpp
     resolve/mounted_limits.cpp
     resolve/parts.cpp
     resolve/releases.cpp
@@ -73,7 +71,9 @@ add_room(check
     resolve/setups.cpp
     resolve/unjudged_parts.cpp
     resolve/values.cpp
+    resolved_installation.cpp
     result.cpp
+    scrape_targets.cpp
     selector_index.cpp
     stale_pods.cpp
     stored_objects.cpp

@@ -2,21 +2,21 @@ add_room(discovery
   SOURCES
     examine.cpp
     file_groups.cpp
-    installations/draft.cpp
     installations/chart_access.cpp
+    installations/draft.cpp
     installations/environments.cpp
     installations/leftovers.cpp
-    installations/lone_values.cpp
     installations/mounted_limits.cpp
-    installations/own_services.cpp
     installations/provisioning.cpp
     installations/readers.cpp
     installations/releases.cpp
     installations/renders.cpp
     installations/scopes.cpp
+    installations/standalone_values.cpp
     installations/stray_values.cpp
     installations/tool_runs.cpp
     installations/unmounted_files.cpp
+    installations/user_written_services.cpp
     layers.cpp
     links/links.cpp
     links/service_endpoints.cpp
@@ -30,17 +30,17 @@ add_room(discovery
     text/shell.cpp
     text/trees.cpp
     text/variables.cpp
-    tools/client_addresses.cpp
     tools/access_objects.cpp
     tools/application_set.cpp
+    tools/client_addresses.cpp
     tools/commands.cpp
     tools/compose.cpp
-    tools/deployments.cpp
+    tools/config_objects.cpp
+    tools/deployed_directories.cpp
     tools/kustomize.cpp
     tools/local_charts.cpp
     tools/prometheus.cpp
     tools/references.cpp
-    tools/stores.cpp
     tools/templated_releases.cpp
     tools/terraform.cpp
     tools/transformers.cpp

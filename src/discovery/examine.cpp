@@ -14,7 +14,7 @@
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/client_addresses.hpp"
-#include "discovery/tools/deployments.hpp"
+#include "discovery/tools/deployed_directories.hpp"
 #include "discovery/tools/prometheus.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"

@@ -34,6 +34,7 @@ add_room(policy
     judge/config_rules/effective_limits.cpp
     judge/config_rules/limited_fields.cpp
     judge/config_rules/unused_defaults.cpp
+    judge/files/applicable_rules.cpp
     judge/files/change_record.cpp
     judge/files/chart_upgrade.cpp
     judge/files/config_map_text.cpp
@@ -48,7 +49,6 @@ add_room(policy
     judge/files/other_keys.cpp
     judge/files/readings.cpp
     judge/files/rule_for_file.cpp
-    judge/files/rules_of_tempo.cpp
     judge/files/selecting_rules.cpp
     judge/files/tempo_file.cpp
     judge/files/tempo_version.cpp
@@ -121,18 +121,18 @@ add_room(policy
     policy_reader.cpp
     probe.cpp
     reach/exceptions.cpp
-    reach/missed_target.cpp
     reach/reach.cpp
+    reach/rule_mismatch.cpp
     rollouts.cpp
     services/added_annotations.cpp
     services/annotation_plan.cpp
+    services/desired_annotations.cpp
     services/nearest_rule.cpp
     services/service.cpp
     services/service_annotations.cpp
     services/service_findings.cpp
     services/service_write.cpp
     services/unscraped_port.cpp
-    services/wanted_annotations.cpp
     shared_storage.cpp
     stored_declaration.cpp
     tenant_bounds.cpp

@@ -3,9 +3,9 @@ add_room(provision
     admin_api.cpp
     admin_plan.cpp
     cluster.cpp
+    current_grants.cpp
     gateway_plan.cpp
     grant.cpp
-    held_grants.cpp
     password_file.cpp
     provision.cpp
     survey.cpp

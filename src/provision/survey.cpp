@@ -6,8 +6,8 @@
 #include <vector>
 #include "provision/admin_api.hpp"
 #include "provision/admin_objects.hpp"
+#include "provision/current_grants.hpp"
 #include "provision/grant.hpp"
-#include "provision/held_grants.hpp"
 #include "provision/password_file.hpp"
 #include "provision/plan.hpp"
 #include "provision/secret.hpp"

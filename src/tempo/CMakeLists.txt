@@ -7,6 +7,7 @@ add_room(tempo
     config/config_text.cpp
     config/config_values.cpp
     config/decoded_config.cpp
+    config/field_places.cpp
     config/gone_fields.cpp
     config/rules/bare_durations.cpp
     config/rules/cache_clients.cpp
@@ -48,7 +49,6 @@ add_room(tempo
     config/start/start_queues.cpp
     config/start/start_rule.cpp
     config/start/start_scene.cpp
-    config/field_places.cpp
     config/unknown_key.cpp
     declared/access_changes.cpp
     declared/client_restarts.cpp
@@ -67,7 +67,7 @@ add_room(tempo
     effective/limits.cpp
     effective/literal_variables.cpp
     effective/retentions.cpp
-    effective/written_settings.cpp
+    effective/setting_sources.cpp
     env/env_findings.cpp
     env/env_output.cpp
     env/env_template.cpp

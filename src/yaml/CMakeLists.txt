@@ -3,6 +3,7 @@ add_room(yaml
     added_entry.cpp
     block_lines.cpp
     document.cpp
+    entry_editor.cpp
     go/decoder.cpp
     go/decoding_order.cpp
     go/duplicate_keys.cpp
@@ -29,6 +30,5 @@ add_room(yaml
     scalar_edit.cpp
     source_text.cpp
     text_origin.cpp
-    written_entries.cpp
   PUBLIC catalog
   PRIVATE PkgConfig::libyaml)

@@ -23,7 +23,7 @@
 #include "tempo_admission/yaml/scalar.hpp"
 #include "tempo_admission/yaml/text_origin.hpp"
 #include "tempo_admission/yaml/value.hpp"
-#include "yaml/written_entries.hpp"
+#include "yaml/entry_editor.hpp"
 
 namespace tempo_admission::yaml {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "app/event_pace.hpp"
+#include "app/event_rate_limit.hpp"
 #include "app/serve/api_writes.hpp"
 #include "app/serve/log.hpp"
 #include "tempo_admission/check/stored_objects.hpp"

@@ -11,7 +11,7 @@
 #include <string>
 #include <thread>
 
-#include "app/event_pace.hpp"
+#include "app/event_rate_limit.hpp"
 #include "app/serve/api_writes.hpp"
 #include "app/serve/log.hpp"
 #include "app/serve/refusals.hpp"

@@ -14,7 +14,7 @@
 #include "check/judge/object_evaluator.hpp"
 #include "check/judge/unplaced_results.hpp"
 #include "check/judge/upgrade_start.hpp"
-#include "check/resolve/made_files.hpp"
+#include "check/resolve/chart_generated_files.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/line_index.hpp"

@@ -7,10 +7,10 @@
 #include <utility>
 #include <vector>
 #include "check/input/subject.hpp"
+#include "check/judge/duplicate_tenants.hpp"
 #include "check/judge/input_checker.hpp"
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/scrape_findings.hpp"
-#include "check/judge/tenants_twice.hpp"
 #include "check/judge/unfinished_fixes.hpp"
 #include "check/judge/unplaced_results.hpp"
 #include "check/resolve/resolved.hpp"

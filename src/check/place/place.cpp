@@ -12,7 +12,7 @@
 #include "check/judge/chart_config.hpp"
 #include "check/judge/scrape_findings.hpp"
 #include "check/judge/unplaced_results.hpp"
-#include "check/place/chart_words.hpp"
+#include "check/place/chart_messages.hpp"
 #include "check/place/shared_files.hpp"
 #include "check/place/source_map.hpp"
 #include "check/resolve/resolved.hpp"

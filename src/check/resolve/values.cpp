@@ -12,8 +12,8 @@
 #include <vector>
 #include "check/input/joined_files.hpp"
 #include "check/input/subject.hpp"
+#include "check/resolve/chart_generated_files.hpp"
 #include "check/resolve/listing.hpp"
-#include "check/resolve/made_files.hpp"
 #include "check/resolve/mounted_limits.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/gap.hpp"

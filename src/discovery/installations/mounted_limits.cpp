@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 #include <vector>
-#include "discovery/installations/site.hpp"
+#include "discovery/installations/cluster_affinity.hpp"
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"

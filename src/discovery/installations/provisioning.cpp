@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "discovery/installations/chart_access.hpp"
+#include "discovery/installations/cluster_affinity.hpp"
 #include "discovery/installations/mounted_limits.hpp"
 #include "discovery/installations/scopes.hpp"
-#include "discovery/installations/site.hpp"
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"

@@ -17,7 +17,7 @@
 #include "discovery/text/object.hpp"
 #include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
-#include "discovery/tools/deployments.hpp"
+#include "discovery/tools/deployed_directories.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/discovery/documents.hpp"

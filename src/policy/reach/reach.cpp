@@ -20,7 +20,7 @@
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
 #include "policy/model/text_rule.hpp"
-#include "policy/reach/missed_target.hpp"
+#include "policy/reach/rule_mismatch.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"

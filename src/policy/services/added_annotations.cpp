@@ -17,7 +17,7 @@
 
 #include "policy/model/service_rule.hpp"
 #include "policy/model/value_template.hpp"
-#include "policy/services/wanted_annotations.hpp"
+#include "policy/services/desired_annotations.hpp"
 #include "tempo_admission/base/fnv.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/words.hpp"

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "policy/services/wanted_annotations.hpp"
+#include "policy/services/desired_annotations.hpp"
 
 namespace tempo_admission::policy {
 

@@ -16,8 +16,8 @@
 
 #include "policy/model/service_rule.hpp"
 #include "policy/services/added_annotations.hpp"
+#include "policy/services/desired_annotations.hpp"
 #include "policy/services/service_write.hpp"
-#include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/kube/object.hpp"

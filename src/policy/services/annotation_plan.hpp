@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "policy/model/service_rule.hpp"
+#include "policy/services/desired_annotations.hpp"
 #include "policy/services/service_write.hpp"
-#include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/policy/decision.hpp"
 

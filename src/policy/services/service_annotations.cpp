@@ -11,7 +11,7 @@
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
 #include "policy/services/added_annotations.hpp"
-#include "policy/services/wanted_annotations.hpp"
+#include "policy/services/desired_annotations.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/annotations.hpp"

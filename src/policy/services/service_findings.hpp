@@ -11,8 +11,8 @@
 
 #include "policy/model/service_rule.hpp"
 #include "policy/services/annotation_plan.hpp"
+#include "policy/services/desired_annotations.hpp"
 #include "policy/services/service_write.hpp"
-#include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 

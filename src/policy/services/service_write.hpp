@@ -12,7 +12,7 @@
 #include "policy/judge/review.hpp"
 #include "policy/model/service_rule.hpp"
 #include "policy/services/added_annotations.hpp"
-#include "policy/services/wanted_annotations.hpp"
+#include "policy/services/desired_annotations.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/kube/object.hpp"
 

@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "policy/judge/review.hpp"
-#include "policy/services/wanted_annotations.hpp"
+#include "policy/services/desired_annotations.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
 

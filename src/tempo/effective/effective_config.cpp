@@ -11,7 +11,7 @@
 #include <vector>
 #include "tempo/effective/field_flags.hpp"
 #include "tempo/effective/literal_variables.hpp"
-#include "tempo/effective/written_settings.hpp"
+#include "tempo/effective/setting_sources.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"

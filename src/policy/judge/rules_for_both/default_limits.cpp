@@ -12,10 +12,10 @@
 
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/config_rules/effective_limits.hpp"
+#include "policy/judge/files/applicable_rules.hpp"
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/readings.hpp"
-#include "policy/judge/files/rules_of_tempo.hpp"
 #include "policy/judge/files/tempo_file.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/limit_value.hpp"

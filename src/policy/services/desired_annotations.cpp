@@ -3,7 +3,7 @@
 //
 // Two options make a rule's annotations mandatory: `exact` refuses any other value, and `required`
 // refuses a Service that ends up without the annotation.
-#include "policy/services/wanted_annotations.hpp"
+#include "policy/services/desired_annotations.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "provision/held_grants.hpp"
+#include "provision/current_grants.hpp"
 
 #include <map>
 #include <set>

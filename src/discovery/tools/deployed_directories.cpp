@@ -1,6 +1,6 @@
 // Sources: docs/spec/v1/kustomizations.md of kustomize-controller, and
 // kustomize/kustomize_varsub.go of fluxcd/pkg.
-#include "discovery/tools/deployments.hpp"
+#include "discovery/tools/deployed_directories.hpp"
 
 #include <algorithm>
 #include <cstddef>

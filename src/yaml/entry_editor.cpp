@@ -1,4 +1,4 @@
-#include "yaml/written_entries.hpp"
+#include "yaml/entry_editor.hpp"
 
 #include <algorithm>
 #include <cstddef>

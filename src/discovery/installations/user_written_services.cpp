@@ -1,4 +1,4 @@
-#include "discovery/installations/own_services.hpp"
+#include "discovery/installations/user_written_services.hpp"
 
 #include <map>
 #include <span>

@@ -1,4 +1,4 @@
-#include "policy/reach/missed_target.hpp"
+#include "policy/reach/rule_mismatch.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "discovery/installations/lone_values.hpp"
+#include "discovery/installations/standalone_values.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -1,4 +1,4 @@
-#include "check/place/chart_words.hpp"
+#include "check/place/chart_messages.hpp"
 
 #include <string>
 #include <string_view>

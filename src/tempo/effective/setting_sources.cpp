@@ -1,4 +1,4 @@
-#include "tempo/effective/written_settings.hpp"
+#include "tempo/effective/setting_sources.hpp"
 
 #include <algorithm>
 #include <cstddef>

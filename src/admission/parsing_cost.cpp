@@ -1,6 +1,6 @@
 // Measures the cost of parsing a manifest by parsing it once as a trial, which stops when its work
 // budget runs out. The parsed values are discarded.
-#include "admission/reading_cost.hpp"
+#include "admission/parsing_cost.hpp"
 
 #include <string_view>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "policy/judge/files/rules_of_tempo.hpp"
+#include "policy/judge/files/applicable_rules.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "check/resolve/made_files.hpp"
+#include "check/resolve/chart_generated_files.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,4 +1,4 @@
-#include "check/judge/tenants_twice.hpp"
+#include "check/judge/duplicate_tenants.hpp"
 
 #include <map>
 #include <string>
