@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 #include <vector>
-#include "discovery/installations/cluster_affinity.hpp"
+#include "discovery/installations/deployment_site.hpp"
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "discovery/installations/chart_access.hpp"
-#include "discovery/installations/cluster_affinity.hpp"
+#include "discovery/installations/deployment_site.hpp"
 #include "discovery/installations/mounted_limits.hpp"
 #include "discovery/installations/scopes.hpp"
 #include "discovery/text/trees.hpp"
