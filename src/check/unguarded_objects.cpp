@@ -34,12 +34,6 @@ namespace {
 
 constexpr const char* name_label_key = "app.kubernetes.io/name";
 
-// Returns true if tempo-operator owns the object. Adding a label to such an object is pointless,
-// because the operator removes labels that it did not write.
-bool is_managed_by_operator(const kube::Object& object) {
-  return object.labels().find("app.kubernetes.io/managed-by") == "tempo-operator";
-}
-
 // Returns true if the object already has the key of any of `labels`, which have the form
 // "KEY=VALUE".
 bool would_overwrite_label(const std::vector<std::string>& labels, const kube::Object& object) {
@@ -118,8 +112,9 @@ policy::Finding make_finding_for_file_without_rule(const policy::Policy& policy,
   return finding;
 }
 
-// Reports nothing if `workloadMode` is below the policy's strictest mode. The label would not help
-// then, because enforcing the policy would still leave workloads in the lower mode.
+// Reports nothing for tempo-operator's workloads, because the operator would remove the label. It
+// also reports nothing if `workloadMode` is below the policy's strictest mode. The label would not
+// help then, because enforcing the policy would still leave workloads in the lower mode.
 std::optional<Diagnostic> check_workload_skipped_for_missing_label(
     const policy::Policy& policy, const policy::Question& workload) {
   const kube::AdmissionRequest& request = workload.request;
@@ -127,8 +122,8 @@ std::optional<Diagnostic> check_workload_skipped_for_missing_label(
   if (mode == policy::Mode::off ||
       mode < strictest_mode(in_namespace(policy, request.namespace_name)) ||
       exempts_namespace(policy, request.namespace_name) ||
-      policy::rollout_kind_of(request) == nullptr || is_managed_by_operator(request.object) ||
-      find_rollout_rule(policy, workload))
+      policy::rollout_kind_of(request) == nullptr ||
+      policy::is_managed_by_operator(request.object) || find_rollout_rule(policy, workload))
     return std::nullopt;
   return diagnostic(code::scan_unguarded, {},
                     "the workload is unguarded: without the label app.kubernetes.io/name: tempo, "
@@ -140,8 +135,9 @@ std::optional<UnselectedService> check_unlabelled_service(const policy::Policy& 
                                                           const policy::Question& service,
                                                           std::string_view json) {
   const kube::AdmissionRequest& request = service.request;
+  // The operator would remove a label that the user adds to one of its Services.
   if (is_recognized_as_tempo_object(policy, request.object) ||
-      is_managed_by_operator(request.object) ||
+      policy::is_managed_by_operator(request.object) ||
       !would_tempo_label_help_annotate(policy, service, json))
     return std::nullopt;
   const char* caution =

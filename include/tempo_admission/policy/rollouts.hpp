@@ -10,6 +10,7 @@
 
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -19,6 +20,11 @@ namespace tempo_admission::policy {
 
 inline constexpr std::string_view workload_group = "apps";
 inline constexpr std::string_view operator_group = "tempo.grafana.com";
+
+// Returns whether the object's labels say that tempo-operator has created it.
+[[nodiscard]] inline bool is_managed_by_operator(const kube::Object& object) {
+  return object.labels().find("app.kubernetes.io/managed-by") == "tempo-operator";
+}
 
 // The values of these pod annotations change with tempo.yaml, so that a new file restarts the pods.
 inline constexpr std::string_view chart_checksum_annotation = "checksum/config";

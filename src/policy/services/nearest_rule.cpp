@@ -25,6 +25,7 @@
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
 
 namespace tempo_admission::policy {
@@ -52,7 +53,7 @@ bool is_skipped_by_presets(const kube::Object& service) {
   const bool is_headless_of_bitnami =
       label(helm_chart_label).starts_with("grafana-tempo-") && is_headless(service);
   return component.starts_with("memcached") || component == "vulture" ||
-         label("app.kubernetes.io/managed-by") == "tempo-operator" || is_headless_of_bitnami;
+         is_managed_by_operator(service) || is_headless_of_bitnami;
 }
 
 bool sets_scrape_annotation(const ServiceRule& rule) {

@@ -15,6 +15,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 
 namespace tempo_admission::policy {
@@ -36,7 +37,7 @@ bool is_operators_choice(const Diagnostic& what, const kube::Object& config_map)
   return what.severity == Severity::warning &&
          is_one_of(what.code, {code::config_unknown_field.code, code::config_legacy_overrides.code,
                                code::config_legacy_overrides_disabled.code}) &&
-         config_map.labels().find("app.kubernetes.io/managed-by") == "tempo-operator";
+         is_managed_by_operator(config_map);
 }
 
 class ConfigJudge {

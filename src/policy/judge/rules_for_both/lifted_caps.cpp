@@ -26,6 +26,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/field.hpp"
@@ -70,8 +71,7 @@ bool is_omitted_cap_an_error(const ConfigMapUnderRule& config_map) {
 // cannot set a tenant's trace size in a form that Tempo loads. If the policy makes an omitted cap
 // an error, there is no exemption, because any user can set the operator's label.
 bool is_exempt_as_operator_managed(const ConfigMapUnderRule& config_map) {
-  const auto manager = config_map.request.object.labels().find("app.kubernetes.io/managed-by");
-  return manager == "tempo-operator" && !is_omitted_cap_an_error(config_map);
+  return is_managed_by_operator(config_map.request.object) && !is_omitted_cap_an_error(config_map);
 }
 
 class LiftedCapsChecker {

@@ -13,6 +13,7 @@
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::policy {
@@ -41,8 +42,7 @@ bool can_tempo_stack_set(std::string_view path) {
 
 bool spare_operator_entry(ConfigMapUnderRule& config_map, Mode mode, const tempo::Tenant& tenant,
                           const Diagnostic& violation) {
-  if (config_map.request.object.labels().find("app.kubernetes.io/managed-by") != "tempo-operator")
-    return false;
+  if (!is_managed_by_operator(config_map.request.object)) return false;
   const std::string_view path = path_in_entry(violation, tenant);
   if (tenant.field(path) != nullptr || can_tempo_stack_set(path)) return false;
   const bool lacks_generator_cap =
