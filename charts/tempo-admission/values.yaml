@@ -1,125 +1,141 @@
 # `make docs` makes the table in README.md from the comments that start with two hyphens.
 
-# -- The most severe mode that any rule may use. `audit`: nothing is changed or refused, only reported; `warn`: the same, and
-# whoever writes the object is warned; `enforce`: Services are patched, and bad objects refused; `"off"`: nothing is checked
+# -- The strictest mode that any rule may use. `audit` only records problems, `warn` also warns the user who writes the object, `enforce`
+# patches Services and refuses invalid objects, and `"off"` turns all checks off
 mode: audit
-# -- What the API server does with tenant ConfigMaps [while no pod answers](../../docs/enforcing.md#while-the-webhook-is-down): `Ignore` lets them pass, `Fail` refuses them.
-# With the `recommended` preset, the same holds for `tempo.yaml`. Services always pass
+# -- What the API server does with writes of tenant ConfigMaps [while the webhook is
+# down](../../docs/enforcing.md#while-the-webhook-is-down): `Ignore` allows them, and `Fail` refuses them. With the `recommended` preset,
+# this also applies to `tempo.yaml`. Services are always allowed
 failurePolicy: Ignore
-# -- With `failurePolicy: Fail`, also refuse a new workload of Tempo or a new checksum of its `tempo.yaml` while no pod answers, so that
-# [an outage does not split a release](../../docs/enforcing.md#while-the-webhook-is-down). Scaling, restarts and deletions still pass
+# -- With `failurePolicy: Fail`, also refuse new Tempo workloads, and changes of their `tempo.yaml` checksum, while the webhook is down.
+# This [keeps an upgrade from being half applied](../../docs/enforcing.md#while-the-webhook-is-down). Scaling, restarts and deletions are
+# still allowed
 rolloutsFailClosed: false
-# -- Seconds that the API server waits for a validation; at most 15 where it fails open, and 3 for a mutation. This and the CPU request [bound the burst of rollouts that a pod on a full node can check](../../docs/performance.md#a-burst-of-rollouts)
+# -- Seconds that the API server waits for the webhook. The chart caps this at 15 for validating webhooks that fail open, and at 3 for
+# mutating webhooks. Together with the CPU request, it determines [how many simultaneous rollouts can be
+# checked](../../docs/performance.md#a-burst-of-rollouts)
 timeoutSeconds: 10
 readConfigMaps:
-  # -- [Let the webhook read](README.md#let-it-read-configmaps) the ConfigMaps that a workload mounts, so that it can
-  # refuse a Tempo that would not start. Grants `get` on ConfigMaps in all namespaces
+  # -- [Let the webhook read](README.md#let-it-read-configmaps) the ConfigMaps that a workload mounts, so that it can refuse an update after
+  # which Tempo would not start. Grants `get` on ConfigMaps in all namespaces
   enabled: false
-  # -- The NetworkPolicy's [egress rules for reaching the API server](../../docs/production.md#outgoing-connections); empty: the ports 443, 6443 and 8443 of any address
+  # -- The NetworkPolicy's [egress rules for reaching the API server](../../docs/production.md#outgoing-connections). If empty, ports 443,
+  # 6443 and 8443 of any address are allowed
   egress: []
 events:
-  # -- Record an Event for each write that is refused or would be. Grants `create` on Events in all namespaces, and opens
-  # `readConfigMaps.egress`
+  # -- Record an Event for each write that is refused, or would be refused in enforce mode. Grants `create` on Events in all namespaces, and
+  # allows the connections in `readConfigMaps.egress`
   enabled: false
 
 policy:
-  # -- The [built-in policy](../../docs/policy.md#presets) that the values below change: `default`, `recommended` or `scrape-gossip-ring`
+  # -- The [built-in policy](../../docs/policy.md#presets) that the other `policy` values extend: `default`, `recommended` or
+  # `scrape-gossip-ring`
   preset: default
-  # -- [Refuse an update that loses stored traces](#refusing-updates-that-lose-traces), also in `tempo.yaml`; needs `mode: enforce`
+  # -- [Refuse updates that lose stored traces](#refusing-updates-that-lose-traces), including updates of `tempo.yaml`. Needs `mode:
+  # enforce`
   refuseLosses: false
-  # -- [Let the owners of a namespace confirm a loss there](../../docs/keeping-traces.md#in-tempos-namespace); needs `readConfigMaps.enabled`.
-  # A policy file that has the `ownersConfirm` key wins, and one in `existingConfigMap` needs that key
+  # -- [Let the owners of a namespace confirm a loss of traces in it](../../docs/keeping-traces.md#in-tempos-namespace). Needs
+  # `readConfigMaps.enabled`. An `ownersConfirm` key in `policy.inline` takes precedence. With `policy.existingConfigMap`, set the key in
+  # that file instead
   ownersConfirm: false
-  # -- [A lower mode for some namespaces](../../docs/audit-mode.md#enforce-in-some-namespaces-only), such as
-  # `[{namespaces: [staging], mode: enforce}, {namespaces: ["*"], mode: audit}]`. The first match decides
+  # -- [Less strict modes for some namespaces](../../docs/audit-mode.md#enforce-in-some-namespaces-only), such as `[{namespaces: [staging],
+  # mode: enforce}, {namespaces: ["*"], mode: audit}]`. The first matching entry applies
   namespaceModes: []
-  # -- Changes to the preset's rules for Services, by `name`, and new rules. This value and those up to `commonAnnotations` are
-  # [keys of the policy file](../../docs/policy.md)
+  # -- [Rules for Services](../../docs/policy.md). An entry with the `name` of one of the preset's rules changes that rule, and any
+  # other entry adds a rule
   services: []
-  # -- The same for tenants, such as `[{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 50000000}]}]`
+  # -- New or changed rules for tenants, such as `[{name: overrides, limits: [{path:
+  # ingestion.rate_limit_bytes, max: 50000000}]}]`
   tenants: []
-  # -- The same for `tempo.yaml`, such as `[{name: config, tempoVersion: "3.0"}]`
+  # -- New or changed rules for `tempo.yaml`, such as `[{name: config, tempoVersion: "3.0"}]`
   configs: []
-  # -- The mode of the rules that name none, and the highest of the preset's rules; empty: `enforce`. The chart's `mode` caps every rule
+  # -- The mode of rules that do not set one, and the strictest mode that the preset's rules may use. Defaults to `enforce`. No rule is ever
+  # stricter than the chart's top-level `mode`
   mode: ""
-  # -- The mode for updates that lose traces; empty: the strictest of `policy.mode` and the rules for ConfigMaps
+  # -- The mode for updates that lose traces. Defaults to the strictest mode among `policy.mode` and the rules for ConfigMaps
   lossMode: ""
-  # -- Whether an update must be [shown to be harmless](../../docs/policy.md#presets); empty: only with the `recommended` preset
+  # -- Apply [stricter checks to updates](../../docs/policy.md#presets), such as refusing an update that cannot be shown to be harmless. By
+  # default, this is on only with the `recommended` preset
   strictUpdates: null
-  # -- The mode for Tempo's workloads; empty: `enforce`, which refuses only with `readConfigMaps.enabled`
+  # -- The mode for Tempo's workloads. Defaults to `enforce`, but workloads are refused only with `readConfigMaps.enabled`
   workloadMode: ""
-  # -- The mode for TempoStack and TempoMonolithic; empty: `enforce` with the `recommended` preset, else `warn`
+  # -- The mode for TempoStack and TempoMonolithic. Defaults to `enforce` with the `recommended` preset, and otherwise to `warn`
   operatorMode: ""
-  # -- What cannot be seen from an object, such as `{expandEnv: true}`
+  # -- [Facts about your Tempo installation](../../docs/policy.md#the-whole-file) that the webhook cannot see in an object, such as
+  # `{expandEnv: true}`
   tempo: {}
-  # -- Which objects without Tempo's name label are checked
+  # -- How to recognize [Tempo's objects that lack its name label](../../docs/policy.md)
   recognize: {}
-  # -- More `namespaces` and `users` that are not checked
+  # -- Additional `namespaces` and `users` whose writes are not checked
   exempt: {}
-  # -- What the YAML of one ConfigMap may cost
+  # -- [Maximum size and processing cost](../../docs/limits.md) of the YAML in one ConfigMap
   textLimits: {}
-  # -- Severities by finding code
+  # -- Changes to the severity of findings, by finding code
   severity: {}
-  # -- Findings that are turned off
+  # -- [Findings to turn off](../../docs/ignoring.md)
   suppressions: []
-  # -- Limits on the retention that takes effect, such as `[{max: 30d}]`
+  # -- Limits on each tenant's effective retention, such as `[{max: 30d}]`
   retention: []
-  # -- Annotations of every rule for Services
+  # -- Annotations that every rule for Services adds
   commonAnnotations: {}
-  # -- A whole policy file, to which the values above add the keys that it lacks (`--set-file policy.inline=policy.yaml`)
+  # -- The text of a complete policy file (`--set-file policy.inline=policy.yaml`). The other `policy` values add keys that the file does
+  # not set
   inline: ""
-  # -- Name of a ConfigMap with a whole policy file in the `policy.yaml` key; needs `webhooks`
+  # -- Name of a ConfigMap with a complete policy file in the `policy.yaml` key. Needs the `webhooks` value
   existingConfigMap: ""
-  # -- Name of a Secret with the values that a policy of your own takes by `fromFile`
+  # -- Name of a Secret with the values that your policy reads with `fromFile`
   valuesSecret: ""
 policyCheck:
-  # -- Load a changed policy in a [Job](#the-policy-check) before the pods get it, and fail the install or upgrade if
-  # it is bad. `false` turns off the chart's only hook
+  # -- Validate a changed policy in a [Job](#the-policy-check) before the pods load it, and fail the install or upgrade if it is invalid.
+  # `false` turns off the chart's only hook
   enabled: true
 
-# -- For `policy.existingConfigMap`, which the chart cannot read: the block that `tempo-admission policy webhooks` prints for Helm. Empty: the chart derives the webhooks from the policy
+# -- The webhooks to register, as `tempo-admission policy webhooks` prints them for Helm. Needed with `policy.existingConfigMap`, which the
+# chart cannot read. If empty, the chart derives the webhooks from the policy
 webhooks:
   mutating: []
   validating: []
 
-# -- Only objects in these namespaces are sent, out of those that the policy checks. It can only narrow
+# -- Restrict the webhook to namespaces that match this selector. It cannot add objects that the policy does not select
 namespaceSelector: {}
-# -- Only objects with these labels are sent, out of those that the policy checks. It can only narrow, and whoever writes an
-# object writes its labels
+# -- Restrict the webhook to objects whose labels match this selector. It cannot add objects that the policy does not select. Anyone who can
+# write an object can also change its labels
 objectSelector: {}
-# -- Annotations for both webhook configurations, added to `admissions.enforcer/disabled: "true"`, which keeps AKS from
-# rewriting them. An empty string removes an annotation
+# -- Additional annotations for both webhook configurations. The chart already sets `admissions.enforcer/disabled: "true"`, which keeps AKS
+# from rewriting them. Set an annotation to an empty string to remove it
 webhookAnnotations: {}
 
 certificates:
-  # -- Who issues [the serving certificate](../../docs/certificates.md): `helm`, `cert-manager`, `secret` (you) or `openshift` (its service CA). Argo CD and
-  # `helm template` cannot use `helm`
+  # -- Who issues [the serving certificate](../../docs/certificates.md): `helm`, `cert-manager`, `secret` (you supply it) or `openshift`
+  # (OpenShift's service CA). Argo CD and `helm template` cannot use `helm`
   source: helm
   helm:
     # -- For the `helm` source: how many days the certificate lasts, unless its CA expires earlier. Only `helm upgrade` renews
     # it, so lower this only if you upgrade on a schedule
     validityDays: 3650
   certManager:
-    # -- An Issuer or ClusterIssuer to use, such as `{kind: ClusterIssuer, name: my-ca}`, instead of a CA of its own
+    # -- An existing Issuer or ClusterIssuer, such as `{kind: ClusterIssuer, name: my-ca}`. If empty, the chart creates a CA
     issuerRef: {}
-    # -- Common name of the serving certificate, for [an issuer that demands one](../../docs/certificates.md#custom-issuers); 64 bytes at most
+    # -- Common name of the serving certificate, at most 64 bytes, for [an issuer that requires
+    # one](../../docs/certificates.md#custom-issuers)
     commonName: ""
     # -- How long the serving certificate lasts
     duration: 2160h
-    # -- How long before its end it is renewed; empty: a third of `duration`
+    # -- How long before its expiry the certificate is renewed. Defaults to a third of `duration`
     renewBefore: ""
     privateKey:
-      # -- Type of its key: `ECDSA`, `RSA` or `Ed25519`
+      # -- Algorithm of the private key: `ECDSA`, `RSA` or `Ed25519`
       algorithm: ECDSA
-      # -- Bits of its key; 0: 256 for ECDSA, and 2048 for RSA
+      # -- Size of the private key in bits. 0 means 256 for ECDSA, and 2048 for RSA
       size: 0
   secret:
     # -- For the `secret` source: name of a Secret with `tls.crt` and `tls.key`, which you create
     name: ""
-    # -- For the `secret` source: the CA that signed it, PEM (`--set-file certificates.secret.caBundle=ca.crt`)
+    # -- For the `secret` source: the CA certificate that signed the serving certificate, as PEM (`--set-file
+    # certificates.secret.caBundle=ca.crt`)
     caBundle: ""
 
-# -- Number of pods. Two are for availability, not for load
+# -- Number of webhook pods. The second pod provides availability, and is not needed for the load
 replicaCount: 2
 
 image:
@@ -127,7 +143,7 @@ image:
   registry: ""
   # -- Repository of the image
   repository: tempo-admission
-  # -- Tag of the image; empty: the chart's `appVersion`
+  # -- Tag of the image. Defaults to the chart's `appVersion`
   tag: ""
   # -- Digest of the image, `sha256:...`; used instead of the tag
   digest: ""
@@ -140,21 +156,21 @@ imagePullSecrets: []
 nameOverride: ""
 # -- Replaces the names of objects altogether
 fullnameOverride: ""
-# -- Namespace of all objects; empty: that of the release
+# -- Namespace of all objects. Defaults to the release's namespace
 namespaceOverride: ""
 # -- Labels for all objects
 commonLabels: {}
 
-# -- Port of the webhook in the pod. Where the control plane reaches few ports, as in private GKE and EKS clusters, set `10250`;
-# not on Fargate or with `hostNetwork`, where that is the kubelet's port
+# -- Port of the webhook in the pod. If the control plane can reach only a few ports, as in private GKE and EKS clusters, set `10250`. Do
+# not use 10250 on Fargate or with `hostNetwork`, where the kubelet uses it
 containerPort: 8443
 # -- Port of `/metrics`, `/livez` and `/readyz` in the pod
 metricsPort: 8080
-# -- Listen on the node's network, where the control plane cannot reach pods, as on EKS with a custom CNI. Both ports must be
-# free on the nodes, where the kubelet has 10250
+# -- Listen on the node's network. Use this if the control plane cannot reach pods, as on EKS with a custom CNI. `containerPort` and
+# `metricsPort` must be free on the nodes, so neither can be the kubelet's 10250
 hostNetwork: false
 service:
-  # -- Port of the Service, which the API server calls; not 8080, its port for metrics
+  # -- Port of the Service that the API server calls. It cannot be 8080, which the Service uses for metrics
   port: 443
   # -- Annotations for the Service
   annotations: {}
@@ -165,7 +181,8 @@ workers: 2
 resources:
   requests: {cpu: 100m, memory: 32Mi}
   limits: {cpu: "1", memory: 640Mi}
-# -- More flags for `tempo-admission serve`, each as `--flag=value`, such as `[--log-level=warn]`; not those that the chart sets
+# -- Additional flags for `tempo-admission serve`, each as `--flag=value`, such as `[--log-level=warn]`. Do not repeat flags that the chart
+# sets
 extraArgs: []
 # -- More environment variables for the container
 extraEnv: []
@@ -176,12 +193,13 @@ extraVolumeMounts: []
 
 # -- Annotations for the pods
 podAnnotations: {}
-# -- Labels for the pods. These and the annotations can [put them into a service mesh](../../docs/production.md#service-meshes)
+# -- Labels for the pods. Use these or `podAnnotations` to [add the pods to a service mesh](../../docs/production.md#service-meshes)
 podLabels: {}
-# -- Fields that replace those of the pods' security context, such as `{runAsUser: 1000}`; `null` removes one. By default it has
-# `runAsNonRoot`, the seccomp profile `RuntimeDefault`, and except on OpenShift 65532 as user, group and `fsGroup`
+# -- Overrides for the pods' security context, such as `{runAsUser: 1000}`. Set a field to `null` to remove it. The defaults are
+# `runAsNonRoot`, the `RuntimeDefault` seccomp profile, and, except on OpenShift, 65532 as the user, group and `fsGroup`
 podSecurityContext: {}
-# -- The same for the containers, which by default have a read-only root, no capabilities and no privilege escalation
+# -- Overrides for the containers' security context. Set a field to `null` to remove it. The defaults are a read-only root file system, no
+# capabilities and no privilege escalation
 securityContext: {}
 # -- Priority class of the pods, such as `system-cluster-critical`
 priorityClassName: ""
@@ -189,79 +207,83 @@ priorityClassName: ""
 nodeSelector: {}
 # -- Tolerations of the pods
 tolerations: []
-# -- Affinity of the webhook's pods. The scanner and the Job get its `nodeAffinity`
+# -- Affinity of the webhook's pods. The scanner and the policy check Job use only its `nodeAffinity`
 affinity: {}
-# -- How the webhook's pods are spread; without a `labelSelector` a constraint is about the pods of this release
+# -- Topology spread constraints of the webhook's pods. A constraint without a `labelSelector` applies to the pods of this release
 topologySpreadConstraints:
 - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway}
 - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway}
 podDisruptionBudget:
-  # -- Limit how many pods a node drain may take away at the same time
+  # -- Create a PodDisruptionBudget, which limits how many pods a node drain may evict at the same time
   enabled: true
-  # -- Number or percentage of pods that may be away
+  # -- Number or percentage of pods that may be unavailable
   maxUnavailable: 1
 serviceAccount:
-  # -- Create a ServiceAccount. Without `readConfigMaps` and `events`, it has no permissions, and no token is mounted
+  # -- Create a ServiceAccount. Unless `readConfigMaps` or `events` is enabled, it has no permissions, and its token is not mounted
   create: true
-  # -- Its name; empty: that of the release's other objects, or `default` if none is created
+  # -- Name of the ServiceAccount. Defaults to the name of the release's other objects, or to `default` if `create` is false
   name: ""
-  # -- Its annotations
+  # -- Annotations for the ServiceAccount
   annotations: {}
 
 networkPolicy:
-  # -- Let nothing out of the pods but `readConfigMaps.egress`, and in only to their two ports. Has no effect with `hostNetwork`
+  # -- Create a NetworkPolicy that allows incoming connections only to the pods' two ports, and outgoing connections only as in
+  # `readConfigMaps.egress`. Has no effect with `hostNetwork`
   enabled: true
-  # -- Who may read metrics, as peers of a NetworkPolicy, such as `[{namespaceSelector: {matchLabels: {team: monitoring}}}]`;
-  # empty: everybody
+  # -- NetworkPolicy peers that may read the metrics, such as `[{namespaceSelector: {matchLabels: {team: monitoring}}}]`. If empty, any
+  # client may
   metricsFrom: []
 
 scan:
-  # -- Run a [scanner](../../docs/scan.md) of the objects that are stored already. It may list ConfigMaps, Services, workloads
-  # and ServiceMonitors in all namespaces, create Events, and get the release's webhook configurations; with `namespaceSelector`, it may list Namespaces too
+  # -- Run a [scanner](../../docs/scan.md) that checks existing objects. Grants `list` on ConfigMaps, Services, workloads and
+  # ServiceMonitors in all namespaces, `create` on Events, and `get` on the release's webhook configurations. With `namespaceSelector`, also
+  # grants `list` on Namespaces
   enabled: false
-  # -- Also check that nothing [bypasses declared tokens](../../docs/provisioning.md#ways-around-the-tokens). Grants `list` on Ingresses and NetworkPolicies
+  # -- Also check that clients cannot [reach Tempo without a token](../../docs/provisioning.md#ways-around-the-tokens). Grants `list` on
+  # Ingresses and NetworkPolicies
   network: false
-  # -- Also see the pods that a PodMonitor scrapes, so that `scan.annotate` skips their Services. Grants `list` on PodMonitors
+  # -- Also read PodMonitors, so that `scan.annotate` skips Services whose pods are already scraped. Grants `list` on PodMonitors
   podMonitors: false
   # -- Also check the resources of tempo-operator. Grants `list` on TempoStacks and TempoMonolithics
   operator: false
-  # -- Keep a [policy report](../../docs/scan.md#policy-reports) for each checked object. Grants writing such reports
+  # -- Keep a [policy report](../../docs/scan.md#policy-reports) for each checked object. Grants permission to write those reports
   reports: false
-  # -- [Have existing Services annotated](../../docs/scan.md#annotating-existing-services) where the webhook enforces. Grants `patch`
-  # on Services, which a ValidatingAdmissionPolicy limits to the annotations of Tempo's
+  # -- [Annotate existing Services](../../docs/scan.md#annotating-existing-services) where the webhook enforces. Grants `patch` on Services,
+  # which a ValidatingAdmissionPolicy restricts to the annotations of Tempo's Services
   annotate: false
   # -- Pause between two scans
   every: 5m
-  # -- Resources of its container
+  # -- Resources of the scanner's container
   resources:
     requests: {cpu: 10m, memory: 32Mi}
     limits: {memory: 512Mi}
   # -- More flags for `tempo-admission scan`, such as `[--timeout=10m]`
   extraArgs: []
 
-# -- Give the Service the `prometheus.io/scrape`, `port` and `path` annotations; left out with a ServiceMonitor
+# -- Add the `prometheus.io/scrape`, `port` and `path` annotations to the webhook's Service. They are left out if `serviceMonitor.enabled`
+# is set
 scrapeAnnotations: true
 serviceMonitor:
   # -- Create a ServiceMonitor for the Prometheus operator
   enabled: false
-  # -- Its labels, by which a Prometheus selects it, such as `{release: kube-prometheus-stack}`
+  # -- Labels by which Prometheus selects the ServiceMonitor, such as `{release: kube-prometheus-stack}`
   labels: {}
-  # -- Time between two scrapes; empty: that of Prometheus
+  # -- Time between two scrapes. Defaults to the scrape interval of Prometheus
   interval: ""
-  # -- Relabelings of its targets
+  # -- Relabelings for the ServiceMonitor's targets
   relabelings: []
 prometheusRule:
   # -- Create a PrometheusRule with the alerts
   enabled: false
-  # -- Its labels, by which a Prometheus selects it
+  # -- Labels by which Prometheus selects the PrometheusRule
   labels: {}
 dashboard:
   # -- Create a ConfigMap with the Grafana dashboard
   enabled: false
-  # -- Its labels, by which Grafana's sidecar finds it
+  # -- Labels by which Grafana's sidecar finds the dashboard's ConfigMap
   labels: {grafana_dashboard: "1"}
-  # -- Its annotations, such as `{grafana_folder: Tempo}`
+  # -- Annotations for the dashboard's ConfigMap, such as `{grafana_folder: Tempo}`
   annotations: {}
 
-# -- More objects to install with the release; their strings are templates
+# -- Additional objects to install with the release. Their strings are rendered as Helm templates
 extraObjects: []

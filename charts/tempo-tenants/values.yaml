@@ -1,43 +1,52 @@
 # `make docs` makes the table in README.md from the comments that start with two hyphens.
 
-# -- The short form, which adds up over several files: `NAME: {}` declares the tenant, and the access policies and tokens `write-NAME` and `read-NAME`
+# -- Tenants by name. `NAME: {}` declares a tenant, together with access policies and tokens called `write-NAME` and `read-NAME`. Helm
+# merges this map across values files
 tenantsByName: {}
-# -- More tenants; [docs/provisioning.md](../../docs/provisioning.md#the-declaration) has the fields of the short form and of all three lists
+# -- Additional tenants, as a list. [The declaration](../../docs/provisioning.md#the-declaration) describes the fields of `tenantsByName`,
+# `tenants`, `access_policies` and `tokens`
 tenants: []
-# -- More access policies
+# -- Access policies in addition to those from `tenantsByName`
 access_policies: []
-# -- More tokens. Every token ends in the `tempo-token-NAME` Secret
+# -- Tokens in addition to those from `tenantsByName`. Each token is stored in a Secret called `tempo-token-NAME`
 tokens: []
 
 limits:
-  # -- Name of the ConfigMap that gets the [tenants' limits](../../docs/team-limits.md), for Tempo to mount. Empty: the chart renders no limits
+  # -- Name of the ConfigMap to create with the [tenants' quotas](../../docs/team-limits.md), for Tempo to mount. If empty, the chart does
+  # not create it
   configMap: ""
-  # -- What every tenant inherits unless `tenantsByName.NAME.limits` sets it, in the form of a tenant's block in Tempo's overrides
+  # -- Settings that every tenant inherits unless `tenantsByName.NAME.limits` overrides them. The format is that of a tenant's entry in
+  # Tempo's overrides
   common: {}
-  # -- Limits by name for tenants without an entry in `tenantsByName`, such as `"*"`. They inherit `common` too, and get no tokens
+  # -- Settings, by name, for tenants that are not in `tenantsByName`, such as `"*"`. These tenants also inherit `limits.common`, but do not
+  # get tokens
   otherTenants: {}
-  # -- The version of Tempo for which the webhook checks the limits, such as `"2.10"`; default: what its policy says
+  # -- The Tempo version for which the webhook checks these settings, such as `"2.10"`. By default, the webhook's policy decides
   tempoVersion: ""
-  # -- The ConfigMap with the `tempo.yaml` that reads the limits. The webhook looks up there which retention a team falls back to
+  # -- Name of the ConfigMap with Tempo's `tempo.yaml`. The webhook reads it to find the retention of a tenant that does not set one
   tempoConfigMap: tempo-config
-  # -- More annotations for the ConfigMap with the limits, such as the `removalAnnotation` that the webhook's policy asks for when a team leaves
+  # -- Additional annotations for the ConfigMap in `limits.configMap`, such as the `removalAnnotation` that the webhook's policy requires
+  # when you remove a tenant
   annotations: {}
 
 # -- `gateway` for the nginx gateway of open-source Tempo, or `admin-api` for Grafana Enterprise Traces
 backend: gateway
-# -- Fail the upgrade for every problem, and write no Events. Otherwise one that only keeps a tenant or token from getting access is logged and becomes an Event
+# -- Fail the upgrade for every problem, and do not write Events. If `false`, a problem that only keeps a tenant or token from getting
+# access is logged and recorded as an Event, and the upgrade succeeds
 strict: false
 
 otherNamespaces:
-  # -- Leave out the Role for a `secretNamespace` that does not exist. Helm needs `get` on a namespace that has no Role yet
+  # -- If a token's `secretNamespace` does not exist, do not create the Role for it. To find this out, Helm needs `get` on each such
+  # Namespace that has no Role yet
   skipMissing: true
-  # -- Needed only with a webhook of 0.2.0 or earlier whose rule has `deleteProtection`: that rule's `removalAnnotation`, with which Helm may delete its preflight declaration
+  # -- Needed only if the webhook is version 0.2.0 or earlier, and its rule has `deleteProtection`. Set this to the rule's
+  # `removalAnnotation`, so that Helm may delete the preflight copy of the declaration
   removalAnnotation: ""
 
 gateway:
-  # -- Name of the Secret for the password file: `gateway.basicAuth.existingSecret` in Tempo's values
+  # -- Name of the Secret for the password file. It must match `gateway.basicAuth.existingSecret` in Tempo's values
   passwordSecret: tempo-gateway-htpasswd
-  # -- When the CronJob revokes expired tokens, old values, and removed tokens that a restored backup brought back
+  # -- Schedule of the CronJob that revokes expired tokens, old passwords, and removed tokens that a restored backup has brought back
   schedule: "*/10 * * * *"
 
 adminApi:
@@ -49,12 +58,13 @@ adminApi:
   tokenSecret: admin-token
   # -- Key of the admin token in that Secret
   tokenKey: token
-  # -- Name of a ConfigMap with the admin API's CA certificates in the `ca.crt` key. The image trusts no CA by itself
+  # -- Name of a ConfigMap with the admin API's CA certificates in the `ca.crt` key. The image does not trust any CA by default
   caConfigMap: ""
 
-# -- Name of a ConfigMap with a policy in the `policy.yaml` key, by which the Job checks the declaration; default: the built-in policy
+# -- Name of a ConfigMap with a policy in the `policy.yaml` key. The Job checks the declared tenants and tokens against it. Defaults to the
+# built-in policy
 policyConfigMap: ""
-# -- The deadline of one run, in seconds. Keep it below Helm's `--timeout`
+# -- Time limit for one provisioning run, in seconds. Keep it below Helm's `--timeout`
 timeoutSeconds: 240
 
 networkPolicy:
@@ -63,7 +73,8 @@ networkPolicy:
   # -- Labels of Tempo's pods, which must be in the namespace of this release
   tempoLabels:
     app.kubernetes.io/name: tempo
-  # -- More peers that may reach the components, such as Prometheus. They can read and write every tenant
+  # -- Additional NetworkPolicy peers that may reach Tempo's components, such as Prometheus. They bypass the gateway, so they can read and
+  # write every tenant's traces
   alsoFrom: []
 
 image:
@@ -71,7 +82,7 @@ image:
   registry: ""
   # -- Repository of the image
   repository: tempo-admission
-  # -- Tag of the image; default: the chart's `appVersion`
+  # -- Tag of the image. Defaults to the chart's `appVersion`
   tag: ""
   # -- Digest of the image, which takes precedence over the tag
   digest: ""
@@ -94,12 +105,13 @@ nodeSelector: {}
 tolerations: []
 # -- Affinity of the pods
 affinity: {}
-# -- How the pods are spread
+# -- Topology spread constraints of the pods
 topologySpreadConstraints: []
-# -- Priority class of the pods. A Job that waits for a node revokes nothing
+# -- Priority class of the pods. While a Job's pod waits to be scheduled, it cannot revoke tokens
 priorityClassName: ""
-# -- Fields that replace those of the pods' security context, such as `{runAsUser: 1000}`; `null` removes one. By default it has
-# `runAsNonRoot`, the seccomp profile `RuntimeDefault`, and except on OpenShift 65532 as user, group and `fsGroup`
+# -- Overrides for the pods' security context, such as `{runAsUser: 1000}`. Set a field to `null` to remove it. The defaults are
+# `runAsNonRoot`, the `RuntimeDefault` seccomp profile, and, except on OpenShift, 65532 as the user, group and `fsGroup`
 podSecurityContext: {}
-# -- The same for the containers, which by default have a read-only root, no capabilities and no privilege escalation
+# -- Overrides for the containers' security context. Set a field to `null` to remove it. The defaults are a read-only root file system, no
+# capabilities and no privilege escalation
 securityContext: {}
