@@ -1,6 +1,7 @@
 // A compiled rule for Services: which ones it selects, and the annotations they should have.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <variant>
@@ -44,13 +45,26 @@ struct ServiceRule : Rule {
 // Whether the rule adds prometheus.io/scrape: "true".
 [[nodiscard]] bool asks_for_scrapes(const ServiceRule& rule);
 
+// Returns whether the Service meets the rule's `types`.
+[[nodiscard]] bool has_listed_type(const ServiceRule& rule, const kube::Object& service);
 // Whether the Service meets `types` and `headless`.
 [[nodiscard]] bool takes_type(const ServiceRule& rule, const kube::Object& service);
-// Those two conditions, as words to follow the name of the rule.
-[[nodiscard]] std::string type_wanted_by(const ServiceRule& rule);
 
 // Whether a Service with these ports meets `ports` and `withoutPorts`.
 [[nodiscard]] bool takes_ports(const ServiceRule& rule,
                                const std::vector<kube::ServicePort>& ports);
+
+// A condition of a rule that a Service's `spec` does not meet.
+struct UnmetSpecCondition {
+  enum class Kind : std::uint8_t { type, ports, without_ports };
+
+  Kind kind;
+  std::string description;  // It follows the rule's name: "needs a TCP port named http-metrics".
+};
+
+// Returns every such condition, in the order of `Kind`. Reports use this to explain why the rule
+// does not apply.
+[[nodiscard]] std::vector<UnmetSpecCondition> find_unmet_spec_conditions(
+    const ServiceRule& rule, const kube::Object& service);
 
 }  // namespace tempo_admission::policy

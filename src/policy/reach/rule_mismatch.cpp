@@ -73,6 +73,22 @@ std::optional<RuleMismatch> explain_filter_mismatch(const ObjectFilter& filter,
   return std::nullopt;
 }
 
+// Reports a missing port only if it is the only unmet condition, because it comes with a suggestion
+// for a similar port name.
+std::optional<RuleMismatch> explain_spec_mismatch(const ServiceRule& rule,
+                                                  const kube::Object& service) {
+  const auto unmet_conditions = find_unmet_spec_conditions(rule, service);
+  if (unmet_conditions.empty()) return std::nullopt;
+  for (const UnmetSpecCondition& unmet : unmet_conditions)
+    if (unmet.kind != UnmetSpecCondition::Kind::ports)
+      return RuleMismatch{TestedCondition::content, unmet.description};
+  RuleMismatch miss{TestedCondition::content, unmet_conditions.front().description,
+                    rule.ports.names};
+  for (const kube::ServicePort& port : service.service_ports())
+    miss.actual_names.emplace(port.name);
+  return miss;
+}
+
 }  // namespace
 
 std::optional<std::string_view> RuleMismatch::find_similar_name() const {
@@ -101,18 +117,7 @@ RuleMismatch describe_name_mismatch(TestedCondition condition, const std::string
 std::optional<RuleMismatch> explain_rule_mismatch(const ServiceRule& rule,
                                                   const kube::AdmissionRequest& request) {
   if (auto miss = explain_filter_mismatch(rule.filter, request)) return miss;
-  if (!takes_type(rule, request.object))
-    return RuleMismatch{TestedCondition::content, type_wanted_by(rule)};
-  const std::vector<kube::ServicePort> ports = request.object.service_ports();
-  if (rule.without_ports.first_in(ports) != nullptr)
-    return RuleMismatch{TestedCondition::content,
-                        "is not for a Service with a port " + rule.without_ports.words()};
-  if (!takes_ports(rule, ports)) {
-    RuleMismatch miss{TestedCondition::content, "needs a TCP port " + rule.ports.words(),
-                      rule.ports.names};
-    for (const kube::ServicePort& port : ports) miss.actual_names.emplace(port.name);
-    return miss;
-  }
+  if (auto miss = explain_spec_mismatch(rule, request.object)) return miss;
   if (!has_any(rule.skip_when_annotation, request.object.annotations())) return std::nullopt;
   return RuleMismatch{TestedCondition::exemption, "skips what it selects (skipWhenAnnotation)"};
 }

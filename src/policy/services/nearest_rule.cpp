@@ -60,22 +60,25 @@ bool sets_scrape_annotation(const ServiceRule& rule) {
   return std::ranges::count(rule.annotations, kube::scrape_annotation, &AnnotationRule::key) > 0;
 }
 
-// Describes the port that the rule needs, such as "needs a TCP port named http-metrics". If the
-// Service lacks Tempo's HTTP port altogether, says that instead. Otherwise the user might rename an
-// unrelated port, and Prometheus would fail to scrape it.
-std::string describe_required_port(const ServiceRule& rule,
-                                   const std::vector<kube::ServicePort>& ports) {
+// Ranks an unmet condition on the Service's type or ports. If the Service lacks Tempo's HTTP port
+// altogether, the description says that instead of asking for a port name. Otherwise the user might
+// rename an unrelated port, and Prometheus would fail to scrape it.
+MissedCondition rank_spec_condition(const UnmetSpecCondition& unmet, const ServiceRule& rule,
+                                    const kube::Object& service) {
+  if (unmet.kind == UnmetSpecCondition::Kind::type)
+    return {RuleMatchCloseness::other_type, unmet.description};
   const bool is_built_in =
       std::ranges::count(built_in_model().services, rule.ports, &ServiceRule::ports) > 0;
-  if (is_built_in && asks_for_scrapes(rule) && http_ports_of_tempo.first_in(ports) == nullptr)
-    return "needs Tempo's HTTP port, and finds no port " + http_ports_of_tempo.words();
-  return "needs a TCP port " + rule.ports.words();
+  if (unmet.kind == UnmetSpecCondition::Kind::ports && is_built_in && asks_for_scrapes(rule) &&
+      http_ports_of_tempo.first_in(service.service_ports()) == nullptr)
+    return {RuleMatchCloseness::other_ports,
+            "needs Tempo's HTTP port, and finds no port " + http_ports_of_tempo.words()};
+  return {RuleMatchCloseness::other_ports, unmet.description};
 }
 
 // Lists why the rule does not apply to the Service. The list is never empty.
 std::vector<MissedCondition> find_missed_conditions(const ServiceRule& rule, const Review& review) {
   const kube::AdmissionRequest& request = review.request;
-  const std::vector<kube::ServicePort> ports = request.object.service_ports();
   std::vector<MissedCondition> missed;
   if (rule.mode == Mode::off)
     missed.push_back({.closeness = RuleMatchCloseness::only_restricted, .description = "is off"});
@@ -86,16 +89,8 @@ std::vector<MissedCondition> find_missed_conditions(const ServiceRule& rule, con
                                                           : RuleMatchCloseness::only_restricted,
                       .description = missed_condition(rule.filter, request)});
   }
-  if (!takes_type(rule, request.object))
-    missed.push_back(
-        {.closeness = RuleMatchCloseness::other_type, .description = type_wanted_by(rule)});
-  if (!rule.ports.empty() && rule.ports.first_in(ports) == nullptr)
-    missed.push_back({.closeness = RuleMatchCloseness::other_ports,
-                      .description = describe_required_port(rule, ports)});
-  if (rule.without_ports.first_in(ports) != nullptr)
-    missed.push_back(
-        {.closeness = RuleMatchCloseness::other_ports,
-         .description = "is not for a Service with a port " + rule.without_ports.words()});
+  for (const UnmetSpecCondition& unmet : find_unmet_spec_conditions(rule, request.object))
+    missed.push_back(rank_spec_condition(unmet, rule, request.object));
   // If every other condition is met, only the rule's `operations` can have left the Service out.
   if (missed.empty())
     missed.push_back({.closeness = RuleMatchCloseness::only_restricted,

@@ -46,11 +46,8 @@ const ServiceRule* find_service_rule(std::string_view name, const Model& model) 
 
 bool would_scrape_ignoring_ports(const ServiceRule& rule, const Review& review) {
   const kube::AdmissionRequest& request = review.request;
-  const std::string_view type =
-      request.object.json()["spec"]["type"].string().value_or("ClusterIP");
   return asks_for_scrapes(rule) && review.is_covered_by(rule.filter) &&
-         selects(rule.filter, request.object, request) &&
-         (rule.types.empty() || is_one_of(type, rule.types)) &&
+         selects(rule.filter, request.object, request) && has_listed_type(rule, request.object) &&
          !has_any(rule.skip_when_annotation, request.object.annotations());
 }
 
