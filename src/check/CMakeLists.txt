@@ -76,6 +76,7 @@ add_room(check
     scrape_targets.cpp
     selector_index.cpp
     stale_pods.cpp
+    stored_locations.cpp
     stored_objects.cpp
     stored_services.cpp
     unguarded_objects.cpp
