@@ -285,8 +285,9 @@ void report_unread_config_maps(Rollout& rollout, const Change& change,
   }
 }
 
-// Describes one reason why Tempo would not start. An unknown flag is quoted, because it is in the
-// request. For an error in a file, the user gets only the location and `diagnosis_hint`.
+// Describes one reason why Tempo would not start. The message may repeat an unknown flag, because
+// the user has sent it. A fetched ConfigMap must stay private, so for an error in a file the user
+// gets only the location and `diagnosis_hint`.
 Diagnostic describe_start_failure(const MountedFinding& reason, const Workload& after,
                                   const std::string& diagnosis_hint) {
   const std::string tempo_name =

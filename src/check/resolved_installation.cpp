@@ -37,7 +37,7 @@ namespace {
 
 using policy::TextFormat;
 
-bool has_complete_file(const ResolvedInstallation& resolved, TextFormat format) {
+bool has_fully_known_file(const ResolvedInstallation& resolved, TextFormat format) {
   return std::ranges::any_of(resolved.setup.texts, [format](const policy::Text& text) {
     return text.format == format && text.is_whole;
   });
@@ -46,7 +46,7 @@ bool has_complete_file(const ResolvedInstallation& resolved, TextFormat format) 
 // Returns true if `part` describes a Tempo installation. Returns false for a file of declared
 // tenants, and for an unrelated chart.
 bool describes_tempo_installation(const ResolvedInstallation& part) {
-  if (!part.setup.texts.empty()) return !has_complete_file(part, TextFormat::declared_tenants);
+  if (!part.setup.texts.empty()) return !has_fully_known_file(part, TextFormat::declared_tenants);
   const discovery::Installation& installation = part.installation;
   if (installation.chart.name == helm::tenants_chart) return false;
   return !installation.readers.empty() || !part.setup.gaps.empty() ||
@@ -89,7 +89,7 @@ std::size_t index_of_file(const ResolvedInstallation& resolved, TextFormat forma
 }
 
 void remove_overrides_files(ResolvedInstallation& resolved) {
-  while (has_complete_file(resolved, TextFormat::overrides)) {
+  while (has_fully_known_file(resolved, TextFormat::overrides)) {
     const auto index = static_cast<std::ptrdiff_t>(index_of_file(resolved, TextFormat::overrides));
     resolved.setup.texts.erase(resolved.setup.texts.begin() + index);
     resolved.sources.erase(resolved.sources.begin() + index);
@@ -112,7 +112,7 @@ std::optional<std::string> overrides_path_in_newest_chart(
 }
 
 bool has_overrides_file_at(const std::string& path, const ResolvedInstallation& resolved) {
-  if (!has_complete_file(resolved, TextFormat::overrides)) return false;
+  if (!has_fully_known_file(resolved, TextFormat::overrides)) return false;
   const std::string& key = resolved.sources[index_of_file(resolved, TextFormat::overrides)].key;
   return !key.empty() && ('/' + path).ends_with('/' + key.substr(key.rfind('/') + 1));
 }
@@ -141,7 +141,7 @@ void drop_unreferenced_overrides(ResolvedInstallation& resolved, bool expands_en
   const bool is_chart_path =
       resolved.installation.release && is_one_of(*path, chart_overrides_paths);
   if (!is_chart_path && !has_overrides_file_at(*path, resolved)) remove_overrides_files(resolved);
-  if (!has_complete_file(resolved, TextFormat::overrides) && (is_chart_path || path->empty()))
+  if (!has_fully_known_file(resolved, TextFormat::overrides) && (is_chart_path || path->empty()))
     add_empty_overrides_file(resolved);
 }
 
@@ -181,7 +181,7 @@ bool has_discovered_overrides(const ResolvedInstallation& resolved) {
 
 // Returns true if the installation is fully known and has no overrides file.
 bool reads_no_overrides_file(const ResolvedInstallation& resolved) {
-  return resolved.setup.gaps.empty() && !has_complete_file(resolved, TextFormat::overrides) &&
+  return resolved.setup.gaps.empty() && !has_fully_known_file(resolved, TextFormat::overrides) &&
          !has_discovered_overrides(resolved);
 }
 
@@ -206,11 +206,11 @@ std::vector<ResolvedInstallation> attach_overrides_files(
   std::vector<const ResolvedInstallation*> without_config;
   for (auto& [place, resolved] : by_place) {
     fill_missing_config_from_discovery(resolved);
-    if (!has_complete_file(resolved, TextFormat::config)) without_config.push_back(&resolved);
+    if (!has_fully_known_file(resolved, TextFormat::config)) without_config.push_back(&resolved);
   }
   std::set<const ResolvedInstallation*> attached;
   for (auto& [place, resolved] : by_place) {
-    if (!has_complete_file(resolved, TextFormat::config)) continue;
+    if (!has_fully_known_file(resolved, TextFormat::config)) continue;
     const bool expands = policy::expands_env(policy, resolved.setup, terms).value_or(false);
     if (resolved.installation.readers.empty() && !has_discovered_overrides(resolved))
       drop_unreferenced_overrides(resolved, expands);
@@ -300,7 +300,7 @@ ResolvedInstallations merge_partial_installations(const policy::Policy& policy,
   ResolvedInstallations installations;
   std::map<std::string, ResolvedInstallation> by_place;
   for (ResolvedInstallation& part : parts) {
-    if (has_complete_file(part, TextFormat::declared_tenants))
+    if (has_fully_known_file(part, TextFormat::declared_tenants))
       installations.declarations.push_back(part);
     if (!describes_tempo_installation(part)) continue;
     const discovery::Installation& installation = part.installation;

@@ -153,9 +153,8 @@ TenantFile render_declared_tenants_file(Value values, const Texts& texts) {
   return file;
 }
 
-// The maximum size of `limits.common` times the number of tenants. Every tenant gets a copy of it,
-// so a small file could otherwise cause unbounded work. This is four times the capacity of a
-// ConfigMap.
+// Every tenant gets a copy of `limits.common`, so a small file could cause unbounded work. The
+// total size of those copies is therefore limited to four times the capacity of a ConfigMap.
 constexpr std::size_t max_inherited_bytes = 4U << 20U;
 
 void drop_nulls(Value& value) {

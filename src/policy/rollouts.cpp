@@ -79,7 +79,8 @@ std::optional<RuleHit> find_rollout_rule(const Policy& policy, const Question& q
   return std::nullopt;
 }
 
-// Only rules for files can turn off `ratchet`, so every other rule tolerates old errors.
+// A rule tolerates errors that the stored object already has, unless it sets `ratchet: false`. Only
+// the rules for files, in `texts`, have that key.
 bool rule_tolerates_preexisting_errors(const Policy& policy, const Finding& finding) {
   const auto& rules = policy.model().texts;
   const auto rule = std::ranges::find(rules, finding.rule, &TextRule::name);

@@ -297,7 +297,7 @@ class GatewayPlanner {
           .secret_namespace = secret_namespace_for_password_file(secret)};
       return changes_.push_back({"activate", {"token", token}, "user " + user});
     }
-    const bool is_lost = !rotates && has_lost_password(secret, token);
+    const bool is_lost = !rotates && was_password_lost_from_file(secret, token);
     if (!rotates) {
       secret.username = user;
       retire_password(secret, secret.password, token);
@@ -313,7 +313,8 @@ class GatewayPlanner {
   // Returns whether the Secret's password is missing from the password file because that file was
   // deleted or replaced. The only other cause is a revocation, which the file's revocation log
   // would show. Returns false if the log is full, because the entry may have been dropped.
-  [[nodiscard]] bool has_lost_password(const Secret& secret, const std::string& token) const {
+  [[nodiscard]] bool was_password_lost_from_file(const Secret& secret,
+                                                 const std::string& token) const {
     const bool may_have_been_revoked =
         file_.revocation_log.find(' ' + token + ": ") != std::string::npos ||
         std::cmp_greater_equal(std::ranges::count(file_.revocation_log, '\n'), max_revoked_lines);

@@ -22,7 +22,9 @@ namespace {
 struct DistinctiveKey {
   std::string_view block;
   std::string_view key;
-  int weight;  // 1 if the tempo-distributed chart's values have the key too, else 2
+  // How strongly the key suggests a tempo.yaml. It is 2, or only 1 if the values of the
+  // tempo-distributed chart have the same key.
+  int weight;
 };
 constexpr auto distinctive_keys = std::to_array<DistinctiveKey>({
     {"storage", "trace", 1},

@@ -179,7 +179,7 @@ OrderedJson access_changes_as_json(const check::Comparison& comparison) {
 
 // Returns the installations whose findings about lost traces list every affected tenant by name. A
 // finding lists at most `max_tenants_in_loss` tenants.
-std::set<std::string> installations_whose_losses_name_all_tenants(
+std::set<std::string> installations_with_complete_tenant_lists(
     const std::vector<OrderedJson>& losses) {
   std::set<std::string> locations;
   for (const OrderedJson& loss : losses) locations.insert(loss.value("installation", ""));
@@ -194,7 +194,7 @@ std::set<std::string> installations_whose_losses_name_all_tenants(
 void print_losses_and_changes(const std::vector<OrderedJson>& losses,
                               const std::vector<OrderedJson>& changes, bool always_show_location,
                               const TenantsCommand& command) {
-  const std::set<std::string> fully_listed = installations_whose_losses_name_all_tenants(losses);
+  const std::set<std::string> fully_listed = installations_with_complete_tenant_lists(losses);
   for (const OrderedJson& loss : losses) {
     const std::string location = loss.value("installation", "");
     const bool shows_location = always_show_location || loss["tenants"].empty();

@@ -79,8 +79,8 @@ void adjust_finding_impacts_to_context(CheckResult& result, const policy::Setup&
                                        const policy::FindingCollector& collector) {
   clear_outage_impact_for_unused_tenants(result);
   if (is_scaled_to_zero(setup)) std::ranges::for_each(result.findings, clear_outage_impact);
-  // The values belong to the repository's own chart, so the rules for Tempo's charts do not apply.
-  // Only findings about credentials remain valid.
+  // If the values belong to the repository's own chart, the rules for Tempo's charts do not apply,
+  // and only findings about credentials remain valid.
   if (std::ranges::any_of(setup.gaps, &Gap::matches_local_chart))
     std::erase_if(result.findings,
                   [](const ReportedFinding& reported) { return !is_about_credential(reported); });

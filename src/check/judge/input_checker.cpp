@@ -73,7 +73,7 @@ InputResult make_empty_config_map_result(const CheckInput& input, const std::str
 
 // Clears the patch and the answer to whether Tempo loads the object's files. Neither applies to an
 // object that the API server refuses before it calls any webhook.
-void clear_tempo_verdict_and_patch(CheckResult& result) {
+void clear_patch_and_tempo_load_result(CheckResult& result) {
   result.tempo_accepts.reset();
   result.tempo_runs.reset();
   result.tempo_version.clear();
@@ -273,7 +273,7 @@ void InputChecker::add_helm_and_api_server_findings(InputResult& input_result) c
     for (const Diagnostic& diagnostic : check_image(subject.made.back(), input_result.result))
       add("helm", diagnostic);
   for (const Diagnostic& refusal : subject.refusals)
-    if (add("kubernetes", refusal)) clear_tempo_verdict_and_patch(input_result.result);
+    if (add("kubernetes", refusal)) clear_patch_and_tempo_load_result(input_result.result);
   // Unknown values may invalidate the findings about Helm's processing, too.
   if (!subject.made.empty())
     downgrade_uncertain_findings(input_result.result, input_result.input->setup.gaps);

@@ -171,9 +171,9 @@ GatewayFindings GatewayIsolationChecker::check_config_map(const Subject& subject
   return result;
 }
 
-// Returns the installations that the gateway may forward to: all whose containers or tempo.yaml are
-// known. Returns none if `nginx_config` lacks the tempo-tenants chart's rules, because such a
-// gateway fails to isolate tenants however Tempo is configured.
+// Returns the installations that the gateway may forward to, which is every installation whose
+// containers or tempo.yaml are known. The result is empty if `nginx_config` lacks the tempo-tenants
+// chart's rules. Such a gateway never isolates tenants, so Tempo's settings need not be checked.
 GatewayIsolationChecker::Tempos GatewayIsolationChecker::find_upstream_tempos(
     const std::string& nginx_config) {
   if (!helm::has_gateway_rules(nginx_config)) return {};

@@ -267,9 +267,9 @@ class HelmReleaseFinder {
     return std::make_shared<const Variables>(std::move(variables));
   }
 
-  // Builds the layer for a --set parameter. The layer normally refers to the value by `address`. If
-  // the value was filled in from an ApplicationSet's element, the file has only the template there,
-  // so the layer stores the text.
+  // Builds the layer for a --set parameter. The layer normally refers to the value by `address`. In
+  // an ApplicationSet, `address` may lead only to a placeholder such as {{retention}}, so the layer
+  // stores the substituted value instead.
   [[nodiscard]] Layer make_set_parameter_layer(const Value& value, ValuesSourceKind key_content,
                                                const Address& address,
                                                const std::string& name) const {

@@ -338,10 +338,10 @@ class PolicySummaryBuilder {
         coverage ? intersect_globs(coverage->namespaces, limit_namespaces) : std::nullopt;
     const Globs namespaces = checked_namespaces.value_or(limit_namespaces);
     // Defaults that violate a limit only cause a warning, unless the policy raises that finding to
-    // an error. compute_refusal_weakening() ignores a finding's built-in severity, so the mode is
-    // lowered here.
+    // an error. find_settings_that_weaken_refusal() ignores a finding's built-in severity, so the
+    // mode is lowered here.
     const Mode ceiling = checked_namespaces ? max_mode_for_finding_severity(violation) : Mode::off;
-    const Weakening weakening = compute_refusal_weakening(
+    const Weakening weakening = find_settings_that_weaken_refusal(
         {.finding = &violation, .what = "", .operations = write_operations},
         {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
     add_rows(name, std::min({mode, ceiling, weakening.ceiling}), namespaces, refusal_verbs,
@@ -357,7 +357,8 @@ class PolicySummaryBuilder {
                                 const std::vector<Refusal>& refusals) {
     const RefusalScope scope{.filter = &rule.filter, .namespaces = rule.filter.namespaces};
     for (const Refusal& refusal : refusals) {
-      const auto [ceiling, explanation] = compute_refusal_weakening(refusal, scope, model_, now_);
+      const auto [ceiling, explanation] =
+          find_settings_that_weaken_refusal(refusal, scope, model_, now_);
       add_rows(name, under_ceiling(rule.mode, ceiling), scope.namespaces, refusal_verbs,
                refusal.what + explanation);
     }
@@ -368,7 +369,7 @@ class PolicySummaryBuilder {
     std::vector<RefusalGroup> groups;
     Weakening previous;
     for (const Refusal& refusal : refusals) {
-      const Weakening weakening = compute_refusal_weakening(refusal, scope, model_, now_);
+      const Weakening weakening = find_settings_that_weaken_refusal(refusal, scope, model_, now_);
       const bool is_like_previous = weakening == previous;
       previous = weakening;
       // Leaves out a refusal that follows from the previous one. For example, refusing values

@@ -111,8 +111,8 @@ Weakening compute_weakening_by_skipped_operations(
 
 // Combines three causes of a weaker mode: the rule's `operations`, suppressions and `severity`. If
 // one cause lowers the mode to `off`, the explanation mentions only that cause.
-Weakening compute_refusal_weakening(const Refusal& refusal, const RefusalScope& scope,
-                                    const Model& model, std::chrono::sys_seconds now) {
+Weakening find_settings_that_weaken_refusal(const Refusal& refusal, const RefusalScope& scope,
+                                            const Model& model, std::chrono::sys_seconds now) {
   const std::string code(refusal.finding->code);
   Weakening combined = scope.filter == nullptr ? Weakening()
                                                : compute_weakening_by_skipped_operations(

@@ -29,7 +29,7 @@ namespace tempo_admission::policy {
 struct Weakening {
   // The strictest mode that remains. For example, it is `off` if the finding is fully suppressed.
   Mode ceiling = Mode::enforce;
-  // The phrase that explains the weakening at the end of the row, such as ", only on CREATE".
+  // A suffix for the refusal's line in the policy summary, such as ", only on CREATE".
   std::string explanation = {};
 
   friend bool operator==(const Weakening&, const Weakening&) = default;
@@ -61,7 +61,9 @@ struct RefusalScope {
                                                           std::chrono::sys_seconds now);
 
 // Returns how the rule's `operations`, the suppressions and `severity` together weaken a refusal.
-[[nodiscard]] Weakening compute_refusal_weakening(const Refusal& refusal, const RefusalScope& scope,
-                                                  const Model& model, std::chrono::sys_seconds now);
+[[nodiscard]] Weakening find_settings_that_weaken_refusal(const Refusal& refusal,
+                                                          const RefusalScope& scope,
+                                                          const Model& model,
+                                                          std::chrono::sys_seconds now);
 
 }  // namespace tempo_admission::policy

@@ -238,7 +238,7 @@ class PolicyPartCollector {
     const Refusal refusal{.finding = &finding_info, .what = "", .operations = {}};
     const RefusalScope scope{.namespaces = rule.filter.namespaces};
     return under_ceiling(mode_of(rule),
-                         compute_refusal_weakening(refusal, scope, model_, now_).ceiling);
+                         find_settings_that_weaken_refusal(refusal, scope, model_, now_).ceiling);
   }
 
   [[nodiscard]] Mode effective_mode_for_finding(const TextRule& rule,
@@ -357,7 +357,7 @@ class PolicyPartCollector {
         if (refusal.is_implied) continue;
         const Mode mode =
             std::min({ceiling, limit.mode, max_mode_in_any_namespace(policy_, limit.namespaces),
-                      compute_refusal_weakening(refusal, scope, model_, now_).ceiling});
+                      find_settings_that_weaken_refusal(refusal, scope, model_, now_).ceiling});
         if (mode == Mode::off) continue;
         add_part(prefix + describe_limit_constraint(limit, refusal), mode,
                  [get_limits, finding_code = refusal.finding->code,

@@ -35,7 +35,7 @@ void record_allow_reason_per_tenant(Excuse excuse, const Finding& finding, Excus
   std::ranges::for_each(finding.losing_tenants, record);
 }
 
-Excused collect_exempt_user_changes(const Decision& decision) {
+Excused collect_changes_made_by_exempt_user(const Decision& decision) {
   Excused excused;
   for (const TenantChange& change : decision.changes) {
     const auto record = [&](const TenantChange& field_change) {
@@ -131,7 +131,7 @@ void append_excuses(Excused part, Excused& excused) {
 }
 
 Excused excuses_of(const Question& question, const Decision& decision) {
-  if (decision.is_of_exempt_user) return collect_exempt_user_changes(decision);
+  if (decision.is_of_exempt_user) return collect_changes_made_by_exempt_user(decision);
   // Record nothing for a preflight copy: a Helm hook creates it as a trial, and Tempo never reads
   // it. Also skip a Service in the mutating phase, which a later webhook may still repair.
   const bool is_before_patch =

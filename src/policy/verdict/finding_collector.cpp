@@ -59,8 +59,8 @@ constexpr auto evidence_table = [] {
       {Evidence::workload,          unchanged,   warns,       unchanged,   warns},
       // A retention was worked out with the help of a file in another stored ConfigMap.
       {Evidence::fetched_file,      unchanged,   warns,       unchanged,   warns},
-      // A loss of traces shows only together with Tempo's other file, in another ConfigMap.
-      // That file may change next, so by default only a strict policy's real write is refused.
+      // The loss of traces was found by also reading Tempo's other ConfigMap, which may change
+      // next. So by default, the write is refused only with `strictUpdates`, and not in a dry run.
       {Evidence::neighbour,         may_lower,   may_lower,   unchanged,   warns},
       // The write may lose traces, and the other ConfigMap that could show this was not read.
       {Evidence::unread_neighbour,  unchanged,   unchanged,   may_raise,   unchanged},

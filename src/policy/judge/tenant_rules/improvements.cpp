@@ -222,7 +222,8 @@ Improvements::InheritedSettings Improvements::read_inherited_settings() const {
           .retention = stored.retentions().retention_of("*")};
 }
 
-const tempo::Tenant* Improvements::find_new_throttling_entry(std::string_view tenant, Mode mode) {
+const tempo::Tenant* Improvements::find_new_entry_that_lowers_rate(std::string_view tenant,
+                                                                   Mode mode) {
   const TenantPair entries = find_old_and_new_entry(tenant, mode);
   if (entries.before != nullptr || entries.after == nullptr || entries.after->name_has_placeholder)
     return nullptr;
@@ -236,13 +237,13 @@ const tempo::Tenant* Improvements::find_new_throttling_entry(std::string_view te
 
 bool Improvements::is_tenant_throttled_by_new_entry(std::string_view tenant, Mode mode) {
   if (tenant == "*") return false;
-  const tempo::Tenant* entry = find_new_throttling_entry(tenant, mode);
+  const tempo::Tenant* entry = find_new_entry_that_lowers_rate(tenant, mode);
   return entry != nullptr && inherited_ && keeps_inherited_retention(*entry, inherited_->retention);
 }
 
 void Improvements::advise_on_wildcard_throttle(Diagnostic& violation, Mode mode) {
   if (violation.tenant_name == "*" && violation.code == code::tenants_above_maximum.code &&
-      find_new_throttling_entry("*", mode) != nullptr)
+      find_new_entry_that_lowers_rate("*", mode) != nullptr)
     start_hint_with(violation,
                     "to throttle all tenants without an entry, lower the default rate in "
                     "tempo.yaml instead of adding this entry");

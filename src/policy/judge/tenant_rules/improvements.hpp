@@ -78,7 +78,7 @@ class Improvements {
   TenantPair find_old_and_new_entry(std::string_view tenant, Mode mode);
   // Returns the tenant's entry if it is new, and lowers the inherited rate or blocks the tenant.
   // Otherwise returns null.
-  const tempo::Tenant* find_new_throttling_entry(std::string_view tenant, Mode mode);
+  const tempo::Tenant* find_new_entry_that_lowers_rate(std::string_view tenant, Mode mode);
   bool may_raise_rate_or_burst(const tempo::Tenant& entry, BindingLimits& limits);
   // Returns the cached comparison of the tenant's old and new entry. Returns null if either entry
   // is missing, or if old errors are not tolerated in this write.

@@ -104,13 +104,13 @@ class TenantFileComparison {
 
   TenantDiff compute_diff() {
     if (new_forms_.empty()) {
-      record_removal_of_plain_and_gzipped_file();
+      record_removal_of_all_stored_files();
     } else if (is_deselected()) {
       // The update keeps the file, but drops a label that the rule selects, for example. Tempo
       // still reads the file, so edits count as usual. But the rule no longer covers any of the
       // tenants, so the update also counts as the removal of the whole file.
       compare_plain_and_gzipped_files();
-      record_removal_of_plain_and_gzipped_file();
+      record_removal_of_all_stored_files();
       diff_.leaves_by_labels = stored_or_new_file_may_hold_tenants();
     } else {
       compare_plain_and_gzipped_files();
@@ -143,7 +143,7 @@ class TenantFileComparison {
     });
   }
 
-  void record_removal_of_plain_and_gzipped_file() {
+  void record_removal_of_all_stored_files() {
     for (const auto& stored_text : stored_forms_) record_file_removal(stored_text);
   }
 

@@ -334,8 +334,8 @@ bool looks_like_trace_volume(const FileSystem& volume, const TempoContainer& con
 // Returns the persistent volume that the directory was probably meant to be on, or null if there is
 // none. Also returns null if the choice looks deliberate: the directory has its own emptyDir, while
 // the volume already holds another of Tempo's directories.
-const FileSystem* find_intended_volume(const DataDirectory& data_directory,
-                                       const DataDirectories& data_directories) {
+const FileSystem* find_persistent_volume_to_suggest(const DataDirectory& data_directory,
+                                                    const DataDirectories& data_directories) {
   if (!data_directory.file_system.volume.empty() ||
       data_directory.file_system.access != FileSystem::Access::writable)
     return nullptr;
@@ -361,7 +361,7 @@ void check_traces_are_persistent(const TraceDirectoryRow& row,
         (modules_of(data_directory.target, report.reading().version()) & row.modules) != 0 &&
         (!row.needs_single_binary || data_directory.target == "all");
     const FileSystem* volume =
-        has_traces ? find_intended_volume(data_directory, data_directories) : nullptr;
+        has_traces ? find_persistent_volume_to_suggest(data_directory, data_directories) : nullptr;
     if (volume == nullptr || !reported_directories.insert(data_directory.directory).second)
       continue;
     const auto mount_path = normalize_directory(volume->path);

@@ -444,7 +444,7 @@ class PortCheck {
 
 void check_listeners(const Receivers& receivers, const StartReport& report) {
   PortCheck(report).run(receivers);
-  check_probed_servers(report);
+  report_probes_rejected_by_tempo(report);
 }
 
 }  // namespace tempo_admission::tempo

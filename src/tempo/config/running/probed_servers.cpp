@@ -154,7 +154,7 @@ Message build_probe_message(const ProbedPort& port, const TempoContainer& contai
           .impact = outage_if(must_fail && !container.is_scaled_to_zero())};
 }
 
-void check_probed_servers(const StartReport& report) {
+void report_probes_rejected_by_tempo(const StartReport& report) {
   std::set<std::pair<std::string, Detail>> reported;
   for (const TempoContainer& container : report.reading().settings().containers)
     for (const ProbedPort& port : container.probed_ports) {

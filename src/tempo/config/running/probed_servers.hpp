@@ -13,7 +13,7 @@ namespace tempo_admission::tempo {
 
 // Reports probes that reach Tempo's port but still fail, for example because of TLS. Each cause is
 // reported only once, because the components of a Helm release share their probes.
-void check_probed_servers(const StartReport& report);
+void report_probes_rejected_by_tempo(const StartReport& report);
 
 // Builds the message for a failing probe, such as "the readinessProbe of Deployment 'tempo'
 // PROBLEM", where PROBLEM is `problem`.
