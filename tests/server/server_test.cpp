@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <sys/resource.h>
 
+#include <map>
 #include <set>
 #include <string>
 #include <thread>
@@ -129,7 +130,44 @@ TEST(Server, Case128AcceptsAgainWhenDescriptorsComeBack) {
   EXPECT_TRUE(answers(waiting));
 }
 
+// Answers every request with the index of the worker that owns this application.
+class WorkerIndexApplication final : public Application {
+ public:
+  explicit WorkerIndexApplication(std::size_t worker) : worker_(worker) {}
+
+  bool has_route(std::string_view) const override { return true; }
+  Response answer(const Request&) override {
+    Response response;
+    response.body = std::to_string(worker_);
+    return response;
+  }
+  std::string error_body(std::uint16_t, std::string_view) const override { return ""; }
+
+ private:
+  std::size_t worker_;
+};
+
 TEST(Server, SpreadsConnectionsOverItsWorkers) {
+  Options options = RunningServer::quick_options();
+  options.workers = 3;
+  TestProbes probes;
+  RecordingEvents events;
+  const auto server = Server::start(
+      options, TlsIdentity::from_pem(RunningServer::quick_pem()).value(),
+      [](std::size_t worker) { return std::make_unique<WorkerIndexApplication>(worker); }, probes,
+      events);
+  ASSERT_TRUE(server);
+  std::vector<HttpClient> clients;
+  for (int i = 0; i < 6; ++i) clients.push_back(connect((*server)->port()));
+  std::map<std::string, int> connections_by_worker;
+  for (HttpClient& client : clients) {
+    client.send(post("/mutate", "{}"));
+    ++connections_by_worker[client.read_response().value().body];
+  }
+  EXPECT_EQ(connections_by_worker, (std::map<std::string, int>{{"0", 2}, {"1", 2}, {"2", 2}}));
+}
+
+TEST(Server, VisitsTheApplicationOfEveryWorker) {
   RunningServer running([](Options& options) { options.workers = 2; });
   std::set<std::size_t> visited;
   std::mutex mutex;
