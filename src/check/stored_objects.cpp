@@ -80,7 +80,7 @@ std::string labels_as_json(const kube::Object& object) {
 }
 
 // Returns when each key was last updated. Keys that are unchanged since the ConfigMap was created
-// are omitted, because no pod can have started before that.
+// are omitted: a pod waits for a ConfigMap that does not exist yet, so creation is not an update.
 std::map<std::string, std::chrono::sys_seconds> key_update_times(const kube::Object& config_map) {
   const auto created = parse_rfc3339(config_map.metadata()["creationTimestamp"].string_or_empty());
   std::map<std::string, std::chrono::sys_seconds> updates;

@@ -233,8 +233,9 @@ void downgrade_errors_for_tempo_3_fields(CheckResult& result) {
 // version rejects it. Any other finding is kept only if it occurs with every version that loads the
 // file.
 InputResult merge_version_results(std::vector<VersionResult> by_version) {
-  // This program imitates the tempo.yaml that tempo-operator generates for Tempo 2. So the results
-  // for Tempo 3 count only if there are no others.
+  // This program imitates the tempo.yaml that tempo-operator generates for Tempo 2. Tempo 3 skips
+  // the sections of that file that it no longer has, so its results count only if there are no
+  // others.
   const auto is_too_new = [](const VersionResult& candidate) {
     return candidate.input_result.rendered_config->is_of_operator &&
            candidate.version >= tempo::Version::v3_0;
