@@ -94,7 +94,9 @@ class StrategicMerge {
   }
 
   std::string kind_;
-  bool is_top_ = true;  // the patch's top-level `kind` and `apiVersion` are ignored
+  // The patch's top-level `kind` and `apiVersion` are ignored, because a patch with a `target` need
+  // not have the kind of the object that it changes.
+  bool is_top_ = true;
 };
 
 // Removes keys without a value ("key:"), as kustomize's merge does. An explicit `null` is kept.
