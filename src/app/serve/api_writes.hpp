@@ -28,7 +28,7 @@ inline constexpr auto write_result_names = std::to_array<std::string_view>(
 using ApiResponse = Result<client::Response, client::Failure>;
 [[nodiscard]] WriteResult classify_write_response(const ApiResponse& response);
 // Returns whether a write failed because its namespace is being deleted. Callers ignore such
-// failures.
+// failures, because nothing can be created in that namespace, and nothing needs to be.
 [[nodiscard]] bool is_namespace_terminating(const ApiResponse& response);
 [[nodiscard]] std::string describe_api_failure(const ApiResponse& response);
 

@@ -294,7 +294,8 @@ class LossCauseFinder {
   }
 
   // Returns whether the change adds overrides for a tenant that had none. Returns false if the path
-  // of the overrides file changes, because existing overrides would then look new too.
+  // of the overrides file changes, because existing overrides would then look new too. Also returns
+  // false for "single-tenant", the only tenant without multitenancy.
   [[nodiscard]] bool adds_first_overrides_for_tenant(const TenantBlock* old_block,
                                                      const TenantBlock* new_block) const {
     return old_block == nullptr && new_block != nullptr && new_block->tenant != "single-tenant" &&

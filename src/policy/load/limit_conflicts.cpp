@@ -1,6 +1,6 @@
 // Warns of limits in a policy that no value can meet, or that never apply. A limit restricts one
 // field of Tempo's settings, and a value must meet every limit that applies. So the second limit
-// here does not raise the maximum for the tenant shop, as its author intended:
+// here fails to raise the maximum for the tenant shop, although its author intended that:
 //
 //   - {path: ingestion.rate_limit_bytes, max: 10MB}
 //   - {path: ingestion.rate_limit_bytes, max: 50MB, tenants: [shop]}
