@@ -15,8 +15,10 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
+HOME = Path("README.md")
 CONTENTS = Path("docs/README.md")
-PUBLISHED = ["README.md", "SECURITY.md", "CHANGELOG.md", "CONTRIBUTING.md", "charts/*/README.md", "docs/**/*.md", "docs/*.png", "docs/*.svg"]
+PUBLISHED = ["README.md", "SECURITY.md", "CHANGELOG.md", "CONTRIBUTING.md", "charts/*/README.md",
+             "docs/**/*.md", "docs/*.png", "docs/*.svg"]
 FENCED_CODE = r"^ *(?P<fence>```+).*?^ *(?P=fence)$"
 LINK_OR_CODE = re.compile(FENCED_CODE + r"|\[(?P<text>(?:[^\[\]`]|`[^`]*`)*)]\((?P<target>[^)\s]+)\)|`[^`\n]*`", re.DOTALL | re.MULTILINE)
 HIDDEN_FROM_SEARCH = "---\nsearch:\n  exclude: true\n---\n"
@@ -56,23 +58,30 @@ def unescape_pipes_in_tables(markdown: str) -> str:
     return re.sub(r"(?m)^\|.*", unescape, markdown)
 
 
-def navigation() -> dict[str, list[Path]]:
-    """Returns the sections of the sidebar. Each heading of the contents is a section, with the pages that start its list items."""
-    sections: dict[str, list[Path]] = {}
-    listed: set[Path] = set()
+def read_sections() -> dict[str, dict[Path, str]]:
+    """Returns the pages and their titles under each heading of the contents. A page counts if a link to it starts a list item."""
+    sections = {}
     for section in (ROOT / CONTENTS).read_text(encoding="utf-8").split("\n## ")[1:]:
-        title, _, body = section.partition("\n")
-        pages = [resolve_link(CONTENTS, target) for target in re.findall(r"(?m)^(?:-|\d+\.) \[[^]]*]\(([^)#]+\.md)\)", body)]
-        if new_pages := [page for page in pages if page not in listed]:
-            sections[title] = new_pages
-        listed.update(pages)
+        heading, _, body = section.partition("\n")
+        links = re.findall(r"(?m)^(?:-|\d+\.) \[([^]]*)]\(([^)#]+\.md)\)", body)
+        sections[heading] = {resolve_link(CONTENTS, target): title for title, target in links}
     return sections
+
+
+def sidebar_as_toml(sections: dict[str, dict[Path, str]]) -> str:
+    def entry(title: str, page: Path) -> str:
+        return f"{{ {json.dumps(title)} = {json.dumps(str(page))} }}"  # These JSON strings are valid TOML.
+
+    entries = [entry("Overview", HOME), entry("Contents", CONTENTS)]
+    for heading, pages in sections.items():
+        entries.append(f"{{ {json.dumps(heading)} = [{', '.join(entry(title, page) for page, title in pages.items())}] }}")
+    return "nav = [\n" + ",\n".join(entries) + "]\n"
 
 
 def stage(folder: Path, source_url: str) -> None:
     """Writes the generator's input: the pages and the configuration."""
-    published, sections = published_files(), navigation()
-    in_sidebar = {Path("README.md"), CONTENTS}.union(*sections.values())
+    published, sections = published_files(), read_sections()
+    in_sidebar = {HOME, CONTENTS}.union(*sections.values())
     for file in published:
         copy = folder / "pages" / file
         copy.parent.mkdir(parents=True, exist_ok=True)
@@ -88,15 +97,13 @@ def stage(folder: Path, source_url: str) -> None:
         # A search should lead to the answer, and not to a page that only links to it.
         copy.write_text((HIDDEN_FROM_SEARCH if has_moved or file == CONTENTS else "") + markdown, encoding="utf-8")
     shutil.copyfile(HERE / "manual.css", folder / "pages/manual.css")
-    entries = {"Overview": "README.md", "Contents": str(CONTENTS), **{title: list(map(str, pages)) for title, pages in sections.items()}}
-    # JSON's strings and arrays are valid TOML.
-    sidebar = "".join(f"\n[[project.nav]]\n{json.dumps(title)} = {json.dumps(entry)}\n" for title, entry in entries.items())
-    (folder / "zensical.toml").write_text((HERE / "zensical.toml").read_text(encoding="utf-8") + sidebar, encoding="utf-8")
+    configuration = (HERE / "zensical.toml").read_text(encoding="utf-8").replace("nav = []\n", sidebar_as_toml(sections))
+    (folder / "zensical.toml").write_text(configuration, encoding="utf-8")
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--source-url", default="", help="where the repository's files are on the web, such as https://HOST/OWNER/NAME/blob/main")
+    parser.add_argument("--source-url", default="", help="the address of the repository's files, such as https://HOST/OWNER/NAME/blob/main")
     options = parser.parse_args()
     folder = ROOT / "build/site"
     shutil.rmtree(folder, ignore_errors=True)

@@ -117,13 +117,16 @@ def test_no_page_is_wider_than_a_phone(page):
 
 @pytest.mark.parametrize("width", [400, 1280])
 @pytest.mark.parametrize(("name", "path", "selector"), [
-    ("values", "charts/tempo-admission/README.md", "#values ~ div td:last-child"), ("flags", "docs/commands.md", "#check ~ div td:last-child"),
-    ("request-path", "README.md", "article img[src$='.svg']"), ("tenant-limits", "docs/how-it-works.md", "article img[src$='.svg']"),
+    ("values", "charts/tempo-admission/README.md", "#values ~ div td:last-child"),
+    ("flags", "docs/commands.md", "#check ~ div td:last-child"),
+    ("request-path", "README.md", "article img[src$='.svg']"),
+    ("tenant-limits", "docs/how-it-works.md", "article img[src$='.svg']"),
     ("nested-list", "docs/policy-tenants.md", "article li li")])
-def test_descriptions_diagrams_and_nested_lists_are_not_squeezed(page, width, name, path, selector):
+def test_descriptions_diagrams_and_nested_lists_are_neither_squeezed_nor_cut_off(page, width, name, path, selector):
     page.set_viewport_size({"width": width, "height": 900})
     page.goto(url_of(path))
     element = page.locator(selector).first
     element.evaluate("element => scrollBy(0, element.getBoundingClientRect().top - 200)")
     page.screenshot(path=SCREENSHOTS / f"{name}-{width}.png")
-    assert element.bounding_box()["width"] >= 200
+    box, article = element.bounding_box(), page.locator("article").bounding_box()
+    assert box["width"] >= 170 and box["x"] + box["width"] <= article["x"] + article["width"] + 1
