@@ -54,8 +54,8 @@ struct TempoFile {
   [[nodiscard]] bool is_refused() const;
   // Returns whether all of the file is known, and Tempo may load it.
   [[nodiscard]] bool is_usable() const;
-  // Returns whether messages may quote the file. They may not quote a fetched ConfigMap or a
-  // Secret, because the requesting user may have no right to read it.
+  // Returns whether messages may quote the file. They may not quote the neighbour, or a Secret of
+  // the setup, because the requesting user may have no right to read it.
   [[nodiscard]] bool may_be_quoted() const;
   [[nodiscard]] bool has_same_text(const TempoFile& other) const;
 
