@@ -379,7 +379,7 @@ void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
       {{"text", ReportFormat::text},
        {"json", ReportFormat::json},
        {"markdown", ReportFormat::markdown}},
-      [&tenants](ReportFormat chosen) { tenants.format = chosen; }, "Output format")
+      [&tenants](ReportFormat format) { tenants.format = format; }, "Output format")
       ->default_str("text");
   add_color(sub, tenants.colour);
 }
