@@ -194,7 +194,8 @@ def show_next_step(program, policy: str):
 def keep_serving(webhook):
     try:
         # Python does not notice a signal that arrives just before a blocking wait() until that call returns.
-        while webhook.process.poll() is None:
+        # Ctrl-C inside Popen.poll() can leave the Popen's lock held, and stop() would then wait forever.
+        while os.waitid(os.P_PID, webhook.process.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT) is None:
             time.sleep(0.1)
     except KeyboardInterrupt:
         print()

@@ -64,4 +64,5 @@ def test_the_server_ends_with_the_demo(tmp_path, phase, number):
             demo.communicate(timeout=PATIENCE_SECONDS)  # The output ends only when the server has closed it too.
         except subprocess.TimeoutExpired:
             os.kill(server_id, signal.SIGKILL)
-            pytest.fail("the server outlived the demo")
+            demo.kill()
+            pytest.fail("the demo or its server is still running")
