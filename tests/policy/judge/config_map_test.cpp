@@ -220,12 +220,12 @@ TEST(ValidateConfigMap, Case115JudgesATextThatComesAsTheLabelGoes) {
     object["metadata"]["labels"].erase("app.kubernetes.io/name");
     return object;
   };
-  const auto bad = without_label(overrides_map("overrides:\n  a:\n"));
-  const auto decision = validate(default_policy(), update(bad, config_map(Json::object())));
+  const auto invalid = without_label(overrides_map("overrides:\n  a:\n"));
+  const auto decision = validate(default_policy(), update(invalid, config_map(Json::object())));
   EXPECT_FALSE(decision.allowed);
   EXPECT_TRUE(find_code(decision, "overrides/null-tenant"));
   const auto unlabelled = without_label(config_map(Json::object()));
-  EXPECT_TRUE(validate(default_policy(), update(bad, unlabelled)).allowed) << "nothing ties it";
+  EXPECT_TRUE(validate(default_policy(), update(invalid, unlabelled)).allowed) << "nothing ties it";
 }
 
 TEST(ValidateConfigMap, Case115JudgesADeletionOnlyWhereARuleAsksSomethingOfIt) {
