@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Runs the linters; every finding is an error. BUILD_DIR has compile_commands.json.
 # Usage: scripts/lint.sh BUILD_DIR [--full | --changed | --shipped | --all]
-#   without an option  clang-format, shellcheck and actionlint on all files; clang-tidy, the check for vague names, ruff and
-#                      mypy on those that scripts/lint-spared.txt does not list. The first two skip a file that has passed here
+#   without an option  clang-format, shellcheck and actionlint on all files; clang-tidy, vague_names.py, ruff and mypy on those
+#                      that scripts/lint-spared.txt does not list. clang-tidy and vague_names.py skip a file that has already passed
 #   --full             the same, but it first forgets what has passed, because a header can break a file that has not changed
 #   --changed          the same, but clang-tidy on what differs from HEAD and on the sources that include such a header
 #   --shipped          only clang-tidy, on all of src/
