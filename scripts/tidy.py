@@ -18,6 +18,7 @@ import time
 from collections import defaultdict
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -38,6 +39,16 @@ class Batch:
 
     flags: list[str]
     files: list[Path]
+
+    @contextmanager
+    def compile_arguments(self) -> Iterator[list[str]]:
+        """Yields the arguments with which a Clang tool reads the files as one translation unit, without compiler warnings."""
+        # Outside the repository, clang-tidy would not find .clang-tidy.
+        Path("build").mkdir(exist_ok=True)
+        with tempfile.NamedTemporaryFile("w", dir="build", suffix=".cpp") as unit:
+            unit.writelines(f'#include "{file.absolute()}"\n' for file in self.files)
+            unit.flush()
+            yield [unit.name, "--", *self.flags, "-w"]
 
 
 def targets_in(build_dir: Path) -> list[Batch]:
@@ -83,6 +94,12 @@ def header_batches(targets: list[Batch], files: list[Path]) -> Iterator[Batch]:
             yield Batch(library_targets[0].flags, headers)
 
 
+def batches_of(build_dir: Path, files: list[Path]) -> list[Batch]:
+    """Divides the files into batches, none of which is empty. A file that belongs to no library of the build is left out."""
+    targets = targets_in(build_dir)
+    return [batch for batch in (*source_batches(targets, files), *header_batches(targets, files)) if batch.files]
+
+
 @dataclass
 class Linter:
     build_dir: Path
@@ -92,13 +109,9 @@ class Linter:
     def clean_files_of(self, batch: Batch) -> list[Path]:
         """Returns all files of the batch or none. An #include may spell a path in any way, so the filter has only names."""
         names = "|".join(re.escape(file.name) for file in batch.files)
-        # Outside the repository, clang-tidy would not find .clang-tidy.
-        with tempfile.NamedTemporaryFile("w", dir="build", suffix=".cpp") as unit:
-            unit.writelines(f'#include "{file.absolute()}"\n' for file in batch.files)
-            unit.flush()
+        with batch.compile_arguments() as arguments:
             done = run_clang_tidy(f"--header-filter={self.header_filter}|/({names})$",
-                                  "--checks=" + ",".join(f"-{check}" for check in SINGLE_FILE_CHECKS),
-                                  unit.name, "--", *batch.flags, "-w")
+                                  "--checks=" + ",".join(f"-{check}" for check in SINGLE_FILE_CHECKS), *arguments)
         if done.returncode == 0:
             return batch.files
         print(f"tidy: the batch of {batch.files[0]} is not clean, so its {len(batch.files)} files are checked one by one", flush=True)
@@ -153,9 +166,7 @@ def lint(linter: Linter, files: list[Path], stamps: dict[Path, Path]) -> bool:
             stamps[file].touch()
         return has_passed
 
-    targets = targets_in(linter.build_dir)
-    batches = [batch for batch in (*source_batches(targets, files), *header_batches(targets, files)) if len(batch.files) > 1]
-    Path("build").mkdir(exist_ok=True)
+    batches = [batch for batch in batches_of(linter.build_dir, files) if len(batch.files) > 1]
     with ThreadPoolExecutor(job_count()) as pool:
         clean_in_batch = {file for clean in pool.map(linter.clean_files_of, batches) for file in clean}
         verdicts = list(pool.map(passes, files))

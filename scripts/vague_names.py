@@ -8,11 +8,10 @@ import argparse
 import re
 import subprocess
 import sys
-import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from tidy import Batch, header_batches, job_count, missing_stamps, source_batches, targets_in
+from tidy import Batch, batches_of, job_count, missing_stamps
 
 CLANG_QUERY = "clang-query-19"
 VAGUE_NAMES = ["one", "what", "made", "said", "told"]
@@ -21,11 +20,8 @@ QUERY = "match namedDecl(anyOf(varDecl(), bindingDecl()), hasAnyName({}))".forma
 
 def find_errors(batch: Batch) -> list[str]:
     """Returns a message for each vague name in the batch's files, or the compiler's errors if the batch does not compile."""
-    with tempfile.NamedTemporaryFile("w", suffix=".cpp") as unit:
-        unit.writelines(f'#include "{file.absolute()}"\n' for file in batch.files)
-        unit.flush()
-        query = subprocess.run([CLANG_QUERY, "-c", QUERY, unit.name, "--", *batch.flags, "-w"],
-                               capture_output=True, text=True, errors="replace", check=False)
+    with batch.compile_arguments() as arguments:
+        query = subprocess.run([CLANG_QUERY, "-c", QUERY, *arguments], capture_output=True, text=True, errors="replace", check=False)
     # clang-query exits with 0 after a compile error, although it may then have missed declarations.
     if query.returncode != 0 or "error: " in query.stderr:
         return [f"cannot check the names in the batch of {batch.files[0]}:\n{query.stdout}{query.stderr}"]
@@ -43,8 +39,7 @@ def main() -> int:
     parser.add_argument("files", type=Path, nargs="+")
     options = parser.parse_args()
     stamps = missing_stamps(options.stamps, Path(__file__).read_bytes(), options.files)
-    targets, files = targets_in(options.build_dir), list(stamps)
-    batches = [batch for batch in (*source_batches(targets, files), *header_batches(targets, files)) if batch.files]
+    batches = batches_of(options.build_dir, list(stamps))
     with ThreadPoolExecutor(job_count()) as pool:
         for batch, errors in zip(batches, pool.map(find_errors, batches), strict=True):
             if errors:
@@ -52,7 +47,7 @@ def main() -> int:
             else:
                 for file in batch.files:
                     stamps[file].touch()
-    unchecked = set(files).difference(*(batch.files for batch in batches))
+    unchecked = set(stamps).difference(*(batch.files for batch in batches))
     for file in sorted(unchecked):
         print(f"{file}: error: cannot check its names, because it belongs to no library of the build")
     return 0 if all(stamp.exists() for stamp in stamps.values()) else 1
