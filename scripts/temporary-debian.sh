@@ -8,7 +8,8 @@ create_system() {
         exit 77
     fi
     scripts/setup.sh roots
-    root=$(mktemp -d)
+    # With a build, the system takes several gigabytes, and Debian 13 keeps /tmp in memory.
+    root=$(mktemp -d --tmpdir="${TMPDIR:-/var/tmp}")
     readonly root
     trap 'rm -rf --one-file-system "$root"' EXIT
     mmdebstrap --quiet --variant=minbase --include="$2" "$1" "$root"
@@ -28,12 +29,14 @@ clone_work_tree() {
 }
 
 # run_in_system COMMAND...: runs the command as root in the clone. Its mounts and processes end with their namespaces.
+# The root is remounted with suid, because temporary directories are often mounted nosuid, and sudo does not work there.
 run_in_system() {
     local proxies
     mapfile -t proxies < <(env | grep -iE '^((https?|no)_proxy|goproxy|pip_index_url)=')
     # shellcheck disable=SC2016 # for the inner shell
     unshare --mount --pid --fork --kill-child bash -ec '
         mount --rbind "$0" "$0"
+        mount --options remount,bind,suid "$0"
         mount --rbind /dev "$0/dev"
         mount --rbind /sys "$0/sys"
         mount -t proc proc "$0/proc"
