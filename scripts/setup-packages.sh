@@ -147,8 +147,9 @@ can_be_root() {
     [[ $EUID -eq 0 ]] || { command -v sudo >/dev/null && sudo true; }
 }
 
-# The locale is fixed, because run_apt reads apt's messages.
+# The locale is fixed, because run_apt reads apt's messages. On Ubuntu, apt would run needrestart after an installation, which
+# restarts every service that uses an updated library.
 as_root() {
-    local with_settings=(env DEBIAN_FRONTEND=noninteractive LC_ALL=C "$@")
+    local with_settings=(env DEBIAN_FRONTEND=noninteractive LC_ALL=C NEEDRESTART_SUSPEND=1 "$@")
     if [[ $EUID -eq 0 ]]; then "${with_settings[@]}"; else sudo "${with_settings[@]}"; fi
 }

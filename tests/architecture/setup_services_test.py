@@ -40,6 +40,16 @@ class Services(PrivateApt):
         self.set_up("e2e")
         self.assertEqual({"enabled nginx", "active nginx"}, self.services())
 
+    def test_the_hook_of_needrestart_is_suspended(self):
+        # needrestart's hook, apt-pinvoke, does nothing if this variable is set. Like the real sudo, this one drops the variable.
+        hook = f"echo ${{NEEDRESTART_SUSPEND:-restart}} >> {self.system}/needrestart"
+        self.write("system/etc/apt/apt.conf.d/99needrestart", f'DPkg::Post-Invoke {{ "{hook}"; }};\n')
+        self.write("bin/sudo", '#!/bin/sh\nexec env --unset NEEDRESTART_SUSPEND "$@"\n')
+        self.require(build="viewer")
+        self.publish("viewer")
+        self.set_up("build")
+        self.assertEqual({"1"}, set((self.system / "needrestart").read_text().split()))
+
     def test_the_groups_of_the_readme_write_no_policy(self):
         self.require(build="viewer", run="viewer", test="viewer")
         self.publish("viewer", files={"DEBIAN/postinst": f'#!/bin/sh\ntest ! -e "{self.policy_file}"\n'})
