@@ -30,6 +30,7 @@ clone_work_tree() {
 
 # run_in_system COMMAND...: runs the command as root in the clone. Its mounts and processes end with their namespaces.
 # The root is remounted with suid, because temporary directories are often mounted nosuid, and sudo does not work there.
+# The final `exit` keeps the shell as process 1. If make were process 1, it would survive an interruption and spin forever.
 run_in_system() {
     local proxies
     mapfile -t proxies < <(env | grep -iE '^((https?|no)_proxy|goproxy|pip_index_url)=')
@@ -40,6 +41,7 @@ run_in_system() {
         mount --rbind /dev "$0/dev"
         mount --rbind /sys "$0/sys"
         mount -t proc proc "$0/proc"
-        chroot "$0" env -i --chdir=/tempo-admission HOME=/root PATH=/usr/sbin:/usr/bin LANG=C.UTF-8 CI=true "$@"' \
+        chroot "$0" env -i --chdir=/tempo-admission HOME=/root PATH=/usr/sbin:/usr/bin LANG=C.UTF-8 CI=true "$@"
+        exit' \
         "$root" "${proxies[@]}" "$@"
 }
