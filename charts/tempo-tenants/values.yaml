@@ -39,9 +39,6 @@ otherNamespaces:
   # -- If a token's `secretNamespace` does not exist, do not create the Role for it. To find this out, Helm needs `get` on each such
   # Namespace that has no Role yet
   skipMissing: true
-  # -- Needed only if the webhook is version 0.2.0 or earlier, and its rule has `deleteProtection`. Set this to the rule's
-  # `removalAnnotation`, so that Helm may delete the preflight copy of the declaration
-  removalAnnotation: ""
 
 gateway:
   # -- Name of the Secret for the password file. It must match `gateway.basicAuth.existingSecret` in Tempo's values
@@ -68,8 +65,9 @@ policyConfigMap: ""
 timeoutSeconds: 240
 
 networkPolicy:
-  # -- Let only Tempo's own pods reach its components, so that all other clients must use the gateway
-  enabled: false
+  # -- (bool) Let only Tempo's own pods reach its components, so that all other clients must use the gateway. With the gateway, you must
+  # set this. If `false`, any pod can read and write any tenant's traces without a token
+  enabled: null
   # -- Labels of Tempo's pods, which must be in the namespace of this release
   tempoLabels:
     app.kubernetes.io/name: tempo

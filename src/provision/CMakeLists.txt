@@ -9,6 +9,7 @@ add_room(provision
     password_file.cpp
     provision.cpp
     survey.cpp
+    token_record.cpp
     valueless_keys.cpp
     writes.cpp
   PUBLIC policy client crypto

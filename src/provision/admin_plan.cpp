@@ -148,6 +148,7 @@ class AdminPlanner {
       : declared_(declared), state_(state), now_(now) {}
 
   Changes plan(const Grants& grants) && {
+    for (const std::string& token : state_.removed_tokens) plan_deactivation(token, "not declared");
     for (const auto& grant : grants) remember_objects_owned_by_token(grant.first);
     for (const auto& grant : grants) deactivate_tokens_with_replaced_tenants(grant.first);
     for (const auto& [name, tenant] : declared_.tenants) plan_tenant(name, tenant);
@@ -336,7 +337,7 @@ class AdminPlanner {
   }
 
   bool report_name_conflict(const std::string& name) {
-    if (!state_.tokens.contains(name) || !is_active_and_unexpired(state_.tokens.at(name)))
+    if (!state_.tokens.contains(name) || !is_active_and_unexpired(state_.tokens.at(name), now_))
       return false;
     handled_tokens_.insert(name);
     plan_.problems.push_back(as_tolerable({{token_kind.name, name},
@@ -367,14 +368,9 @@ class AdminPlanner {
     for (const std::string& prefix : {name, own_prefix, ownerless_prefix})
       for (auto token = state_.tokens.lower_bound(prefix);
            token != state_.tokens.end() && token->first.starts_with(prefix); ++token)
-        if (is_ours(token->first, token->second) && is_active_and_unexpired(token->second))
+        if (is_ours(token->first, token->second) && is_active_and_unexpired(token->second, now_))
           own_tokens.insert(token->first);
     return own_tokens;
-  }
-
-  bool is_active_and_unexpired(const Json& object) const {
-    const auto expiry = expiry_of(object);
-    return !is_inactive(object) && (!expiry || *expiry > now_);
   }
 
   void plan_token_update(const std::string& name, const std::string& issued) {
@@ -416,7 +412,7 @@ class AdminPlanner {
     const std::string prefix =
         token_prefix(name, state_.owner) + namespace_hash_for_token_name(secret.namespace_name);
     plan_.steps.push_back({{{"issue", {token_kind.name, name}, secret.subject().text()}},
-                           IssueToken{secret, prefix, std::move(fields)},
+                           IssueToken{name, secret, prefix, std::move(fields)},
                            std::move(waits_for)});
   }
 
@@ -477,7 +473,7 @@ class AdminPlanner {
   void report_undeclared(AdminKind kind, const AdminObjects& objects, const Names& declared_names) {
     for (const auto& [name, object] : objects)
       if (!declared_names.contains(name) && !name.starts_with("__") &&
-          is_active_and_unexpired(object))
+          is_active_and_unexpired(object, now_))
         plan_.undeclared.push_back({kind.name, sanitize_name(name)});
   }
 
@@ -506,6 +502,17 @@ std::string token_prefix(const std::string& declared_name, const std::string& ow
 bool is_issued_name_with_prefix(const std::string& prefix, const std::string& name) {
   return name.starts_with(prefix) && name.size() == prefix.size() + suffix_digits &&
          name.find_first_not_of("0123456789abcdef", prefix.size()) == name.npos;
+}
+
+bool may_be_issued_for(const std::string& declared_name, const std::string& owner,
+                       const std::string& name) {
+  return is_issued_name_with_prefix(token_prefix(declared_name, owner), name) ||
+         is_issued_name_with_prefix(token_prefix(declared_name, {}), name);
+}
+
+bool is_active_and_unexpired(const Json& object, std::chrono::sys_seconds now) {
+  const auto expiry = expiry_of(object);
+  return !is_inactive(object) && (!expiry || *expiry > now);
 }
 
 Changes plan_admin_api(const DeclaredObjects& declared, const Grants& grants,

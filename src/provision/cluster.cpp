@@ -33,10 +33,10 @@ struct SecretField {
   const char* key;
   std::string Secret::* value;
 };
-constexpr std::array data_fields = {SecretField{"username", &Secret::username},
-                                    SecretField{"password", &Secret::password},
-                                    SecretField{"next-password", &Secret::next_password},
-                                    SecretField{".htpasswd", &Secret::password_file}};
+constexpr std::array data_fields = {
+    SecretField{"username", &Secret::username}, SecretField{"password", &Secret::password},
+    SecretField{"next-password", &Secret::next_password},
+    SecretField{".htpasswd", &Secret::password_file}, SecretField{"tokens", &Secret::token_record}};
 constexpr std::array annotation_fields = {
     SecretField{"tempo-admission.io/issued-for", &Secret::issued_for_version},
     SecretField{"tempo-admission.io/former-hashes", &Secret::former_hashes},
@@ -210,6 +210,12 @@ Result<Secret, Problem> Cluster::read_secret(Secret secret) const {
       secret.narrowing_files[key] =
           decode_base64(string_member(member(object, "data"), key.c_str())).value_or("");
   return with_uid_and_version(std::move(secret), object);
+}
+
+// The name must match the one in the chart's templates/_secrets.tpl.
+Result<Secret, Problem> Cluster::read_token_record_secret() const {
+  return read_secret(
+      {.namespace_name = settings_.namespace_name, .name = settings_.config_map + "-issued"});
 }
 
 Result<Secret, Problem> Cluster::write_secret(Secret secret) const {

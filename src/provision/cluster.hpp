@@ -46,6 +46,8 @@ class Cluster {
   // Fills in `secret` from the cluster. A missing Secret is not an error. A Secret without our
   // labels is an error, which ensures that it is never overwritten.
   [[nodiscard]] Result<Secret, Problem> read_secret(Secret secret) const;
+  // Like read_secret(), for the Secret that records the tokens issued through the admin API.
+  [[nodiscard]] Result<Secret, Problem> read_token_record_secret() const;
   // Applies the Secret and returns it with its new version. Fails if the Secret has changed since
   // it was read.
   [[nodiscard]] Result<Secret, Problem> write_secret(Secret secret) const;

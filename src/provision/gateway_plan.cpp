@@ -153,8 +153,8 @@ class GatewayPlanner {
     if (!grant.end_reason.empty()) return add_revoke_action(token, grant.end_reason);
     if (grant.tenants.empty())
       return add_revoke_action(token, "its access policy or tenant is inactive");
-    if (std::ranges::none_of(login.users,
-                             [&](const auto& user) { return shares_a_tenant(user, grant); }))
+    // Only the newest user name counts, because older ones list tenants that the token has lost.
+    if (!shares_a_tenant(login.users.back(), grant))
       return add_revoke_action(token, "none of its tenants is left");
     if (is_password_ended_by_rotation(password_id, grant))
       return add_revoke_action(

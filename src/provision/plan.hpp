@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <set>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -25,12 +26,15 @@ struct IssuePassword {
   Secret secret;
   std::string Secret::* field = &Secret::password;
 };
-// Issues a token through the admin API in three steps: stores the new token's name in the Secret as
-// pending (unless one is pending already), creates the token, and stores its value in the Secret.
+// Issues a token through the admin API in four steps: stores the new token's name in the Secret as
+// pending (unless one is pending already), adds it to the token record, creates the token, and
+// stores its value in the Secret.
 struct IssueToken {
+  std::string declared_name;
   Secret secret;
   std::string prefix;  // The new name is this prefix plus `token_random_bytes` random bytes in hex.
   Json fields;
+  bool is_reserved = false;  // reserve_token_names() has taken the first two steps.
 };
 struct CreateObject {
   AdminKind kind;
@@ -120,6 +124,8 @@ struct AdminState {
   // the API does not have exactly one, or if no default is needed.
   std::string only_cluster;
   TokenSecrets secrets;  // The Secret of every grant. It must be read after the list of tokens.
+  // The tokens to deactivate because they were removed from the declaration.
+  std::set<std::string> removed_tokens;
 };
 
 // In the admin API, the name of a declared token is this prefix plus twelve hex digits. The prefix
@@ -128,6 +134,12 @@ struct AdminState {
 [[nodiscard]] std::string token_prefix(const std::string& declared_name, const std::string& owner);
 inline constexpr std::size_t token_random_bytes = 3;
 [[nodiscard]] bool is_issued_name_with_prefix(const std::string& prefix, const std::string& name);
+// Returns whether `name` has the form of a token that was issued for the declared token, with or
+// without the hash of `owner`.
+[[nodiscard]] bool may_be_issued_for(const std::string& declared_name, const std::string& owner,
+                                     const std::string& name);
+
+[[nodiscard]] bool is_active_and_unexpired(const Json& object, std::chrono::sys_seconds now);
 
 [[nodiscard]] Changes plan_admin_api(const tempo::DeclaredObjects& declared, const Grants& grants,
                                      const AdminState& state, std::chrono::sys_seconds now);

@@ -113,11 +113,9 @@ class Run {
     outcome_.actions.clear();
     outcome_.problems.clear();
     blocked_.clear();
-    bool should_continue = false;
-    for (const Step& step : plan->steps) {
+    for (const Step& step : plan->steps)
       outcome_.actions.insert(outcome_.actions.end(), step.actions.begin(), step.actions.end());
-      if (is_applying()) should_continue = try_step(step) || should_continue;
-    }
+    bool should_continue = is_applying() && try_steps(plan->steps);
     for (const Problem& problem : plan->problems) {
       should_continue =
           may_retry(problem.subject.text() + problem.message, problem) || should_continue;
@@ -204,11 +202,36 @@ class Run {
     attempts_.clear();
   }
 
+  // Returns true if a request was sent. Tokens are issued last, so that no revocation waits for
+  // them.
+  bool try_steps(std::vector<Step>& steps) {
+    bool was_sent = false;
+    std::vector<const Step*> issuing_steps;
+    std::vector<IssueToken*> issues;
+    for (Step& step : steps) {
+      auto* const issue = std::get_if<IssueToken>(&step.write);
+      if (issue == nullptr || !step.waits_for.empty() || attempts_[key_of(step)].given_up) {
+        was_sent = try_step(step) || was_sent;
+        continue;
+      }
+      issuing_steps.push_back(&step);
+      issues.push_back(issue);
+    }
+    // If a name cannot be reserved here, its step tries again and reports the problem.
+    reserve_token_names(issues, cluster_, [this] { return dependencies_.pause({}); });
+    for (const Step* step : issuing_steps) was_sent = try_step(*step) || was_sent;
+    return was_sent;
+  }
+
+  static std::string key_of(const Step& step) {
+    const Action& first = step.actions.front();
+    return first.verb + first.subject.text() + first.detail;
+  }
+
   // Executes the step unless it is blocked or was given up, and returns true if a request was sent.
   // Even a successful step is listed as a problem, until a later round sees its effect.
   bool try_step(const Step& step) {
-    const Action& first = step.actions.front();
-    const std::string key = first.verb + first.subject.text() + first.detail;
+    const std::string key = key_of(step);
     if (const auto& given_up = attempts_[key].given_up) {
       outcome_.problems.push_back(*given_up);
       return false;
@@ -225,7 +248,7 @@ class Run {
       dependencies_.audit(action, outcome_.hash, result ? nullptr : &result.error());
     }
     if (result && step.replaces_lost_password)
-      outcome_.replaced_passwords.push_back(first.subject.name);
+      outcome_.replaced_passwords.push_back(step.actions.front().subject.name);
     Problem problem = result ? unconfirmed_write_problem(step) : result.error();
     problem.is_tolerable = !step.may_reduce_access();
     if (!may_retry(key, problem)) attempts_[key].given_up = problem;

@@ -1,5 +1,5 @@
 // The fields of a Kubernetes Secret that provisioning manages. The same type is used for a token's
-// Secret and for the gateway's password file.
+// Secret, for the gateway's password file, and for the record of the admin API's tokens.
 #pragma once
 
 #include <map>
@@ -38,6 +38,8 @@ struct Secret {
   std::string stored_token = {};
   std::string pending_token = {};
   std::string abandoned_token = {};
+
+  std::string token_record = {};  // See token_record.hpp.
 
   [[nodiscard]] bool exists() const { return !version.empty(); }
   [[nodiscard]] Resource subject() const { return {"Secret", namespace_name + '/' + name}; }

@@ -11,6 +11,7 @@
 #include "provision/password_file.hpp"
 #include "provision/plan.hpp"
 #include "provision/secret.hpp"
+#include "provision/token_record.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
@@ -53,9 +54,7 @@ Result<Changes, Problem> plan_gateway_without_new_access(const tempo::DeclaredOb
 Secret clear_foreign_token_names(Secret secret, const std::string& token,
                                  const std::string& owner) {
   for (auto* name : {&secret.stored_token, &secret.pending_token, &secret.abandoned_token})
-    if (!is_issued_name_with_prefix(token_prefix(token, owner), *name) &&
-        !is_issued_name_with_prefix(token_prefix(token, {}), *name))
-      name->clear();
+    if (!may_be_issued_for(token, owner, *name)) name->clear();
   return secret;
 }
 
@@ -84,16 +83,16 @@ Result<AdminState, Problem> read_admin_state(const tempo::DeclaredObjects& decla
   return state;
 }
 
-// Reads the admin API's objects and the tokens' Secrets, and plans the changes. An object that
-// cannot be fetched is treated as absent, which never leads to a harmful write.
-Result<Changes, Problem> read_and_plan_admin_api(const tempo::DeclaredObjects& declared,
-                                                 const Grants& grants,
-                                                 const ChangePlanner& planner) {
+// Reads the admin API's objects and the tokens' Secrets. An object that cannot be fetched is added
+// to `problems` and treated as absent, which never leads to a harmful write.
+Result<AdminState, Problem> read_admin_state_and_secrets(const tempo::DeclaredObjects& declared,
+                                                         const Grants& grants,
+                                                         const ChangePlanner& planner,
+                                                         std::vector<Problem>& problems) {
   auto state = read_admin_state(declared, planner.admin);
-  if (!state) return tl::unexpected(state.error());
+  if (!state) return state;
   state->owner = planner.settings.namespace_name + '/' + planner.settings.config_map;
   state->own_namespace = planner.settings.namespace_name;
-  std::vector<Problem> problems;
   const auto fetch_if_missing = [&](AdminKind kind, const std::string& name,
                                     AdminObjects& objects) {
     if (auto fetched = planner.admin.fetch_if_missing(kind, name, objects); !fetched)
@@ -114,9 +113,65 @@ Result<Changes, Problem> read_and_plan_admin_api(const tempo::DeclaredObjects& d
     if (!secret || secret->stored_token.empty()) fetch_if_missing(token_kind, token, state->tokens);
     state->secrets.emplace(token, std::move(secret));
   }
+  return state;
+}
+
+// Adds to `state` the tokens in `record_secret` that were removed from `declared`.
+void add_removed_tokens(const Secret& record_secret, const tempo::DeclaredObjects& declared,
+                        const ChangePlanner& planner, AdminState& state,
+                        std::vector<Problem>& problems) {
+  const TokenRecord record = read_token_record(record_secret);
+  for (const auto& [issued_name, name] : record) {
+    if (!may_be_issued_for(name, state.owner, issued_name)) continue;
+    if (auto fetched = planner.admin.fetch_if_missing(token_kind, issued_name, state.tokens);
+        !fetched)
+      problems.push_back(fetched.error());
+  }
+  RemovedTokens removed =
+      find_removed_tokens(record, declared, planner.valueless_keys, state, planner.now);
+  state.removed_tokens = std::move(removed.to_deactivate);
+  problems.insert(problems.end(), removed.kept.begin(), removed.kept.end());
+}
+
+Result<Changes, Problem> plan_everything_in_admin_api(const tempo::DeclaredObjects& declared,
+                                                      const Grants& grants,
+                                                      const ChangePlanner& planner) {
+  std::vector<Problem> problems;
+  auto state = read_admin_state_and_secrets(declared, grants, planner, problems);
+  if (!state) return tl::unexpected(state.error());
+  auto record = planner.cluster.read_token_record_secret();
+  if (record) add_removed_tokens(*record, declared, planner, *state, problems);
   Changes plan = plan_admin_api(declared, grants, *state, planner.now);
+  if (!record) {
+    record.error().is_tolerable = !plan.has_undeclared_own_token;
+    problems.push_back(record.error());
+  } else if (auto update = plan_token_record_update(*record, *state, planner.now)) {
+    // Issuing a token writes the record too, after which this step would conflict.
+    plan.steps.insert(plan.steps.begin(), *std::move(update));
+  }
   plan.problems.insert(plan.problems.end(), problems.begin(), problems.end());
   return plan;
+}
+
+// A token counts as removed only if the declaration is valid and was stored in full.
+enum class Removals : bool { ignored, deactivated };
+
+// Plans only the deactivation of tokens. The declared tenants and access policies may be another
+// user's, which could be why our policy refused them. So they are neither changed nor used as
+// evidence that a token is ours.
+Result<Changes, Problem> plan_deactivations(const tempo::DeclaredObjects& declared, Grants grants,
+                                            Removals removals, const ChangePlanner& planner) {
+  std::erase_if(grants, [](const auto& grant) { return grant.second.end_reason.empty(); });
+  if (grants.empty() && removals == Removals::ignored) return Changes{};
+  tempo::DeclaredObjects ended_objects;
+  for (const auto& grant : grants) ended_objects.tokens[grant.first] = {};
+  std::vector<Problem> unreported;
+  auto state = read_admin_state_and_secrets(ended_objects, grants, planner, unreported);
+  if (!state) return tl::unexpected(state.error());
+  if (removals == Removals::deactivated)
+    if (const auto record = planner.cluster.read_token_record_secret())
+      add_removed_tokens(*record, declared, planner, *state, unreported);
+  return Changes{.steps = plan_admin_api(ended_objects, grants, *state, planner.now).steps};
 }
 
 }  // namespace
@@ -125,7 +180,7 @@ Result<Changes, Problem> ChangePlanner::plan_everything(
     const tempo::DeclaredObjects& declared) const {
   const Grants grants = resolve_grants(declared, settings.namespace_name, now);
   if (settings.backend == Backend::admin_api)
-    return read_and_plan_admin_api(declared, grants, *this);
+    return plan_everything_in_admin_api(declared, grants, *this);
   TokenSecrets secrets;
   for (const auto& [token, grant] : grants)
     if (grant.is_usable())
@@ -153,24 +208,16 @@ Result<Changes, Problem> ChangePlanner::plan_revocations(tempo::DeclaredObjects 
     return plan_gateway_without_new_access(raw_objects, *this, [&](const Logins& logins) {
       return current_grants_minus_revoked(logins, raw_objects, grants);
     });
-  // With the admin API, only tokens that have ended are handled. The declared tenants and access
-  // policies may be another user's, which could be why our policy refused them. So they are neither
-  // changed nor used as evidence that a token is ours.
-  std::erase_if(grants, [](const auto& grant) { return grant.second.end_reason.empty(); });
-  if (grants.empty()) return Changes{};
-  tempo::DeclaredObjects ended_objects;
-  for (const auto& grant : grants) ended_objects.tokens[grant.first] = {};
-  return read_and_plan_admin_api(ended_objects, grants, *this).map([](Changes plan) {
-    return Changes{.steps = std::move(plan.steps)};
-  });
+  return plan_deactivations(raw_objects, std::move(grants), Removals::ignored, *this);
 }
 
 Result<Changes, Problem> ChangePlanner::plan_access_reductions(
     const tempo::DeclaredObjects& forbidden) const {
-  if (settings.backend == Backend::admin_api) return plan_revocations(forbidden);
+  const Grants grants = resolve_grants(forbidden, settings.namespace_name, now);
+  if (settings.backend == Backend::admin_api)
+    return plan_deactivations(forbidden, grants, Removals::deactivated, *this);
   return plan_gateway_without_new_access(forbidden, *this, [&](const Logins& logins) {
-    return intersect_with_current_grants(logins,
-                                         resolve_grants(forbidden, settings.namespace_name, now));
+    return intersect_with_current_grants(logins, grants);
   });
 }
 

@@ -33,8 +33,8 @@ struct ChangePlanner {
   // Plans only the revocation of inactive and expired tokens. This is used if the declared tenants
   // have an error, or if the ConfigMap with their overrides is not stored yet.
   [[nodiscard]] Result<Changes, Problem> plan_revocations(tempo::DeclaredObjects raw_objects) const;
-  // Like plan_revocations(), but at the gateway also revokes the access that the declaration has
-  // removed. This is used if the declaration is valid, but the policy forbids it.
+  // Like plan_revocations(), but also revokes removed tokens, and at the gateway any other access
+  // that was removed. This is used if the declaration is valid, but the policy forbids it.
   [[nodiscard]] Result<Changes, Problem> plan_access_reductions(
       const tempo::DeclaredObjects& forbidden) const;
 };

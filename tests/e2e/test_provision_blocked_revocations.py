@@ -123,11 +123,43 @@ def test_a_token_is_revoked_after_a_refused_uninstall(protected):
     remedy = remedy_for(protected.type(UPGRADE, (1,)))
 
     show_history, roll_back = re.findall(r"`(helm .*?)`", remedy)
-    revision, = re.findall(r"(?m)^(\d+)\s.*\buninstalling\b", protected.type(show_history))
+    history = protected.type(show_history)
+    assert not re.search(r"\bdeployed\b", history)
+    revision, = re.findall(r"(?m)^(\d+)\s.*\buninstalling\b", history)
     protected.type(roll_back.replace("REVISION", revision))
     assert release.writers() == passwords and NAME in protected.type("kubectl get cronjobs --namespace tempo")
     protected.type(UPGRADE)
     assert release.writers() == {"search": passwords["search"]}
+
+
+def refuse_upgrade_and_uninstall(protected, removed):
+    teams = protected.release.values["tenantsByName"]
+    protected.write_values(tenantsByName={name: entry for name, entry in teams.items() if name != removed})
+    assert "tenants/removed" in protected.type(UPGRADE, (1,))
+    protected.type(UNINSTALL, (1,))
+    teams["shop"]["write"] = INACTIVE
+    protected.write_values()
+
+
+def test_a_refused_uninstall_of_a_failed_revision_is_rolled_back_to_the_deployed_one(protected):
+    release, remedy = protected.release, REMEDIES["has no deployed releases"]
+    passwords = release.writers()
+    refuse_upgrade_and_uninstall(protected, "shop")
+    show_history, roll_back = re.findall(r"`(helm .*?)`", remedy)
+    status = re.search(r"shows as `(\w+)`", remedy)[1]
+    revision, = re.findall(rf"(?m)^(\d+)\s.*\b{status}\b", protected.type(show_history))
+    protected.type(roll_back.replace("REVISION", revision))
+    assert release.writers() == passwords and NAME in protected.type("kubectl get cronjobs --namespace tempo")
+    protected.type(UPGRADE)
+    assert release.writers() == {"search": passwords["search"]}
+
+
+def test_with_a_deployed_revision_the_upgrade_needs_no_rollback(protected):
+    passwords = protected.release.writers()
+    refuse_upgrade_and_uninstall(protected, "search")
+    protected.type(UPGRADE)
+    assert protected.release.writers() == {"search": passwords["search"]}
+    assert NAME in protected.type("kubectl get cronjobs --namespace tempo")
 
 
 def test_a_rollback_without_the_revision_would_drop_the_newest_tenant(protected):

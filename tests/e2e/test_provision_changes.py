@@ -9,7 +9,7 @@ import yaml
 from harness.documented import Reader, sections, shell_blocks
 from harness.gateway import Gateway
 from harness.processes import wait_until
-from harness.provisioning import CHART, NAME, Run, Tenants, declaration, running_jobs
+from harness.provisioning import CHART, NAME, NO_NETWORK_POLICY, Run, Tenants, declaration, running_jobs
 from harness.tools import REPOSITORY, tool
 
 PASSWORDS = "tempo-gateway-htpasswd"
@@ -155,9 +155,29 @@ def test_a_key_without_a_value_passes_where_it_takes_nothing_away(cluster, folde
 @pytest.mark.parametrize("helm", ["helm", "helm4"])
 @pytest.mark.parametrize("key", [row[0] for row in EMPTIED])
 def test_without_a_cluster_a_key_without_a_value_still_renders(helm, key):
-    done = subprocess.run([tool(helm), "template", "tenants", CHART, "--values", "-"], input=json.dumps(MIXED | {key: None}),
+    done = subprocess.run([tool(helm), "template", "tenants", CHART, "--values", "-"],
+                          input=json.dumps(MIXED | NO_NETWORK_POLICY | {key: None}),
                           capture_output=True, text=True, timeout=60)
     assert done.returncode == 0, done.stderr
+
+
+def test_a_token_that_leaves_its_tenants_one_by_one_gets_a_new_password(cluster, folder):
+    def read_by(*realms):
+        values = shared("maps", "news")
+        values["access_policies"][0]["realms"] = [{"tenant": tenant} for tenant in realms]
+        helm, _ = tenants.upgrade(**values)
+        gateway.mount(tenants.secret(PASSWORDS))
+        return tenants.login("shared"), helm.stdout
+
+    tenants = Tenants(cluster, folder)
+    with Gateway(tenants.folder / "nginx") as gateway:
+        first, _ = read_by("maps", "news")
+        second, _ = read_by("maps")
+        assert (second[1], gateway.ask(first, "/api/search", "maps")) == (first[1], "200 maps")
+        third, notes = read_by("news")
+        assert "shared: it gets a new password" in notes and gateway.ask(third, "/api/search") == "200 news"
+        assert {gateway.ask((user, first[1]), "/api/search") for user, _ in (first, second, third)} == {"401"}
+        assert gateway.ask(first, "/api/search", "news") == "401"
 
 
 def backed_up(tenants):
@@ -204,6 +224,24 @@ def test_the_pages_rotation_ends_a_replaced_value_that_a_backup_brought_back(clu
         assert answers(**rotation) == ["401", "200 shop"]
 
 
+@pytest.mark.parametrize("is_revoked_since", [True, False], ids=["a password is back", "nothing to revoke"])
+def test_the_pages_upgrade_after_a_restore_copes_with_an_inactive_tenant_that_the_backup_lacks(cluster, folder, is_revoked_since):
+    tenants = Tenants(cluster, folder, tenantsByName={"shop": {}})
+    tenants.upgrade()
+    restore, declared = backed_up(tenants), cluster.api.get("ConfigMap", tenants.namespace, NAME).body["data"]
+    shop = {"read": {"status": "inactive" if is_revoked_since else "active"}}
+    for status in ("active", "inactive"):
+        assert tenants.upgrade(tenantsByName={"shop": shop, "later": {"status": status}})[0].returncode == 0
+    restore()
+    cluster.api.merge("ConfigMap", tenants.namespace, NAME, {"data": declared})
+    helm, _ = tenants.upgrade()
+    if not is_revoked_since:
+        assert "tenant later." in helm.stderr and "delete the entry" in sections("provisioning.md")["After restoring a backup"]
+        helm, _ = tenants.upgrade(tenantsByName={"shop": shop})
+    assert helm.returncode == 0, helm.stderr
+    assert [has_login(tenants, token) for token in ("write-shop", "read-shop", "read-later")] == [True, not is_revoked_since, False]
+
+
 def test_a_subchart_keeps_the_role_for_a_namespace_that_its_parent_creates(cluster, folder):
     namespace, parent = cluster.create_namespace("parent"), folder / "parent"
     values = declaration("team-a")
@@ -212,7 +250,7 @@ def test_a_subchart_keeps_the_role_for_a_namespace_that_its_parent_creates(clust
         (parent / name).mkdir(parents=True)
     (parent / "charts" / "tempo-tenants").symlink_to(CHART)
     (parent / "Chart.yaml").write_text("{apiVersion: v2, name: parent, version: 1.0.0}")
-    (parent / "values.yaml").write_text(json.dumps({"tempo-tenants": values}))
+    (parent / "values.yaml").write_text(json.dumps({"tempo-tenants": values | NO_NETWORK_POLICY}))
     (parent / "templates" / "apps.yaml").write_text(f"apiVersion: v1\nkind: Namespace\nmetadata: {{name: {namespace}-apps}}\n")
     with running_jobs(cluster, namespace, folder / "parent-hook") as runs:
         cluster.helm("install", "tenants", parent, "--namespace", namespace, "--wait")
@@ -308,6 +346,7 @@ def test_a_refused_declaration_leaves_no_right_in_its_namespace(cluster, folder,
   deleteProtection: true
   changes: {{removalAnnotation: example.com/remove}}
 """))
+    # The chart ignores this value, which stored values may contain. Helm may delete the preflight copy without it.
     tenants = Tenants(cluster, folder, otherNamespaces={"removalAnnotation": "example.com/remove"}, **declaration("team-a"))
     tenants.values["tokens"][0]["secretNamespace"] = apps
     if is_installed:

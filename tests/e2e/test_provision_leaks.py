@@ -30,10 +30,10 @@ EXPIRATION = in_days(30)
 def example_policies():
     """Returns each policy of the manual that restricts declared tenants."""
     found = {path.stem: yaml.safe_load(path.read_text()) for path in sorted((DOCUMENTS / "policies").glob("*.yaml"))}
-    recipe = re.search(r"(?s)<<'EOF'\n(.*?)EOF", (DOCUMENTS / "recipes/tenant-names.md").read_text())[1]
+    recipe, = yaml_blocks(sections("validating-tenants.md")["Require a format for tenant names"])
     found["tenant-names"] = yaml.safe_load(recipe)["policy"]
-    rule, = yaml_blocks(sections("policy-tenants.md")["Declared tenants"])
-    found["policy-tenants"] = {"tenants": yaml.safe_load(rule.replace("[tempo]", f"[{APPS}]"))}
+    values, = yaml_blocks(sections("policy-tenants.md")["Declared tenants"])
+    found["policy-tenants"] = yaml.safe_load(values.replace("[tempo]", f"[{APPS}]"))["policy"]
     return {name: policy for name, policy in found.items()
             if any(rule["name"] == "declared-tenants" and rule.get("mode") != "off" for rule in policy.get("tenants", []))}
 

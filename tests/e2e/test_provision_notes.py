@@ -2,13 +2,12 @@
 
 import json
 import re
-import subprocess
 
 import pytest
-import yaml
 from harness.admin_server import AdminServer
-from harness.provisioning import NAME, Tenants, in_days, tokens_in_notes
-from harness.tools import binary
+from harness.documented import sections
+from harness.provisioning import CHART, NAME, Tenants, in_days, tokens_in_notes
+from harness.tenant_installer import Installer
 
 INACTIVE = {"status": "inactive"}
 
@@ -37,24 +36,27 @@ def server(release):
     server.stop()
 
 
-@pytest.mark.parametrize(("added", "issued", "warning"), [
-    ({"tenantsByName": {"maps": {}, "mail": {}, "mpas": {"write": INACTIVE}}}, {"read-mpas"}, "these tokens .*: write-mpas"),
-    ({"tenantsByName": {"maps": {}, "mail": {}, "mpas": INACTIVE}}, set(), "these tenants .*: mpas"),
-    ({"access_policies": [{"name": "raed", "realms": [{"tenant": "maps"}], "scopes": ["traces:read"]} | INACTIVE]}, set(),
-     "these access policies .*: raed")], ids=["token", "tenant", "access policy"])
-def test_a_misspelt_revocation_gets_a_warning(release, added, issued, warning):
-    upgrade(release)
-    passwords, notes = release.writers(), upgrade(release, **added)
-    printed, = warnings(notes)
-    assert re.search(warning, printed) and "revokes nothing" in printed
-    assert (tokens_in_notes(notes), release.writers()) == ({"issues": issued, "revokes": set()}, passwords)
-
-
 def test_a_correct_revocation_gets_no_warning_and_is_listed_once(release):
     upgrade(release)
     notes = upgrade(release, tenantsByName={"maps": {"write": INACTIVE}, "mail": INACTIVE})
     assert (tokens_in_notes(notes)["revokes"], warnings(notes)) == ({"write-maps", "read-mail", "write-mail"}, [])
     assert "This upgrade" not in upgrade(release)
+
+
+@pytest.mark.parametrize("helm", ["helm", "helm4"])
+def test_the_lists_of_a_failed_upgrade_are_in_the_notes_of_its_revision(release, helm):
+    release.helm_program = helm
+    upgrade(release)
+    values = release.folder / "values.yaml"
+    values.write_text(json.dumps(release.values | {"tenantsByName": {"maps": {}}}))
+    assert release.helm("upgrade", CHART, "--values", values, "--timeout=1s", check=False).returncode == 1
+    release.cluster.kubectl("delete", "job", NAME, "--namespace", release.namespace)
+    assert tokens_in_notes(upgrade(release, tenantsByName={"maps": {}}))["revokes"] == set()
+
+    installer = Installer(release, "reader", ["system:masters"], helm)
+    show_history, show_notes = re.findall(r"`(helm (?:history|get) .*?)`", sections("provisioning.md")["What Helm's notes say"])
+    revision, = re.findall(r"(?m)^(\d+)\s.*\bfailed\b", installer.type(show_history))
+    assert tokens_in_notes(installer.type(show_notes.replace("REVISION", revision)))["revokes"] == {"read-mail", "write-mail"}
 
 
 def test_without_a_stored_declaration_there_are_no_lists_and_no_warning(cluster, release):
@@ -72,7 +74,7 @@ def test_a_token_whose_namespace_is_missing_is_not_listed_as_issued(release):
 
 def test_only_the_two_lists_are_cut(release):
     revived, misspelt = ([f"{word}-{number:02}" for number in range(30)] for word in ("team", "taem"))
-    release.declare(tenantsByName=dict.fromkeys(revived, INACTIVE))
+    release.declare(tenantsByName=dict.fromkeys(revived, INACTIVE) | {"revoked": {}})
     notes = upgrade(release, "--dry-run=server", tenantsByName={name: {} for name in revived} | dict.fromkeys(misspelt, INACTIVE))
     assert re.search(r"issues these tokens: read-team-00, .* read-team-19 and 40 more\.", notes)
     assert re.findall(r"taem-\d+", *warnings(notes)) == misspelt
@@ -101,28 +103,20 @@ def test_a_reinstall_warns_only_of_a_rotation_that_was_rolled_back(release):
     ({"read": {"expiration": in_days(-1)}}, {}),
     (INACTIVE, {}),
     ({}, {"tenants": [{"name": "mail"} | INACTIVE]})], ids=["active", "inactive token", "expired token", "inactive tenant", "both at once"])
-def test_with_the_admin_api_the_removed_tokens_that_keep_working_are_named(release, server, before, after):
-    def save_values(name):
-        (release.folder / name).mkdir()
-        (release.folder / name / "tenants.yaml").write_text(yaml.safe_dump(release.values))
-
+def test_with_the_admin_api_the_removed_tokens_without_a_record_are_named(cluster, release, server, before, after):
     upgrade(release)
     upgrade(release, tenantsByName={"maps": {}, "mail": before})
-    save_values("before")
+    cluster.api.delete("Secret", release.namespace, f"{NAME}-issued")
     notes = upgrade(release, tenantsByName={"maps": {}}, **after)
-    save_values("after")
     # The stand-in applies neither a token's expiration nor its tenant's status, which the real server does.
     working = {token["access_policy"] for token in server.objects["tokens"].values()
                if token["status"] == "active" and (token.get("expiration") or "9999") > in_days(0)
                and token["access_policy"].endswith("mail") and server.objects["tenants"]["mail"]["status"] == "active"}
     assert set(re.findall(r"\w+-mail", "".join(warnings(notes)))) == working
     assert not working & tokens_in_notes(notes)["revokes"]
-    compared = subprocess.run([binary(), "tenants", "after", "--base", "before"], cwd=release.folder, capture_output=True, text=True,
-                              check=True)
-    assert set(re.findall(r"token (\S+) keeps working.*status: inactive", compared.stdout)) == working
 
 
-def test_with_the_admin_api_the_log_ends_with_a_warning_until_a_removed_token_is_revoked(release, server):
+def test_with_the_admin_api_the_log_ends_with_a_warning_until_an_unrecorded_token_is_revoked(cluster, release, server):
     def last_line():
         run = release.declare().run()
         line = json.loads(run.output.splitlines()[-1])
@@ -131,6 +125,7 @@ def test_with_the_admin_api_the_log_ends_with_a_warning_until_a_removed_token_is
     server.objects["tokens"]["theirs_0123abcd_000000000000"] = {"name": "theirs_0123abcd_000000000000", "status": "active"}
     assert last_line() == (0, 0, "everything is as declared")
     writes = server.writes
+    cluster.api.delete("Secret", release.namespace, f"{NAME}-issued")
     release.values["tenantsByName"] = {"maps": {}}
     assert (last_line(), server.writes) == ((0, 0, "removed tokens are still active"), writes)
     assert release.plan().output.endswith("declare them again with status: inactive\n")

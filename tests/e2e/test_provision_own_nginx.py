@@ -16,6 +16,14 @@ PAGE = sections("provisioning.md")
 SNIPPETS = VALUES["gateway"]["nginxConfig"]
 OLD_LOGIN = ("shop", "old-password")
 OLD_LINE = "shop:{SHA}" + base64.b64encode(hashlib.sha1(b"old-password").digest()).decode() + "\n"
+STATUS_SERVER = """\
+server {
+  listen 8081;
+  auth_basic off;
+  location = /nginx-status { stub_status; }
+  location / { return 404; }
+}
+"""
 
 
 @pytest.fixture
@@ -37,7 +45,7 @@ def test_clients_of_a_gateway_without_passwords_can_get_their_tokens_first(relea
 def test_a_gateway_with_its_own_password_file_has_a_gap_that_copied_lines_do_not_close(cluster, release):
     section = PAGE["An existing Tempo"]
     header = re.search(r"`(proxy_set_header .*?)`", section)[1]
-    wrong_tenant = re.search(r"go to a tenant named `(.*?)`", section)[1]
+    wrong_tenant = re.search(r"such as `(.*?)`, for the tenant", section)[1]
     passwords, token = release.secret("tempo-gateway-htpasswd"), release.login("write-shop")
     old_values = with_snippets(httpSnippet="", serverSnippet=f'{header}; proxy_set_header Authorization "";')
     with Gateway(release.folder / "old", old_values) as old, Gateway(release.folder / "new") as new:
@@ -54,8 +62,8 @@ def test_a_gateway_with_its_own_password_file_has_a_gap_that_copied_lines_do_not
 
 
 def test_a_status_page_needs_the_separate_server_block(release):
-    block, port = re.search(r"(?s)```nginx\n(.*?)```", PAGE["Your own nginx lines"])[1], free_port()
-    values = with_snippets(httpSnippet=SNIPPETS["httpSnippet"] + block.replace("8081", f"127.0.0.1:{port}"),
+    port = free_port()
+    values = with_snippets(httpSnippet=SNIPPETS["httpSnippet"] + STATUS_SERVER.replace("8081", f"127.0.0.1:{port}"),
                            serverSnippet=SNIPPETS["serverSnippet"] + "location = /nginx-status { auth_basic off; stub_status; }")
     token, get = release.login("read-shop"), urllib.request.build_opener(urllib.request.ProxyHandler({})).open
     with Gateway(release.folder / "nginx", values) as gateway:

@@ -11,7 +11,7 @@ PAGE = sections("provisioning.md")
 
 
 def test_a_release_with_limits_is_renamed_and_keeps_its_passwords(cluster, folder, install):
-    install("recommended-enforce", replicas=1)
+    install("enforce", replicas=1)
     apps = cluster.create_namespace("apps")
     limits = {"configMap": "limits", "common": {"ingestion": {"rate_limit_bytes": 10**7, "burst_size_bytes": 10**7}}}
     release = Tenants(cluster, folder, limits=limits, networkPolicy={"enabled": True},

@@ -31,7 +31,7 @@ def values_flags(folder, layers):
 
 
 def template(flags, namespace="tracing"):
-    return command(tool("helm"), "template", "tenants", CHART, "--namespace", namespace, *flags)
+    return command(tool("helm"), "template", "tenants", CHART, "--namespace", namespace, "--set=networkPolicy.enabled=false", *flags)
 
 
 def findings(*arguments, text=None):
@@ -61,7 +61,7 @@ def test_files_add_up_to_what_the_five_entries_render(tmp_path):
 def test_check_finds_in_the_values_what_it_finds_in_the_rendering(cluster, tmp_path, layers):
     flags = values_flags(tmp_path, layers)
     rendered = cluster.helm("template", "tenants", CHART, "--namespace", cluster.create_namespace("new"), "--dry-run=server", *flags,
-                            "--show-only", "templates/configmap.yaml")
+                            "--set=networkPolicy.enabled=false", "--show-only", "templates/configmap.yaml")
     found = findings("-", text=rendered.stdout)
     # In the values, a problem of both tokens of an entry is reported once, for the write token.
     tokens = yaml.safe_load(yaml.safe_load(rendered.stdout)["data"]["tenants.yaml"])["tokens"]

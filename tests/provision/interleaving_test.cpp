@@ -234,9 +234,7 @@ class History {
           servers_.forbidden.insert(secret_path(each, "tempo-token-" + name));
   }
 
-  bool is_ended(const Wish& wish) const {
-    return wish.state == Wish::State::removed ? is_gateway() : wish.state != Wish::State::active;
-  }
+  static bool is_ended(const Wish& wish) { return wish.state != Wish::State::active; }
 
   // Returns the tenant for which the value works, or "".
   std::string tenant_of(const std::string& value, const std::string& token) const {
@@ -331,7 +329,6 @@ class History {
   }
 
   void expect_as_wished(const std::string& name, const Wish& wish) const {
-    if (wish.state == Wish::State::removed && !is_gateway()) return;
     std::map<std::string, std::string> working;
     for (const auto& [value, life] : lives_)
       if (life.token == name && !life.has_stopped && life.has_worked)

@@ -8,3 +8,4 @@ tenantsByName:
   shop:
     limits:
       compaction: {block_retention: 720h}
+networkPolicy: {enabled: true}

@@ -33,7 +33,7 @@ src/helm/tenants_chart.cpp does the same for `check`.
 {{ include "tempo-tenants.lists" . | fromJson | toYaml }}
 {{- end }}
 
-{{/* Fails for what the Job would refuse, beyond what values.schema.json can say. */}}
+{{/* Fails for what the Job would refuse, beyond what values.schema.json can say, and for mistakes that leave access open. */}}
 {{- define "tempo-tenants.check" -}}
 {{- include "tempo-tenants.checkShortForm" . }}
 {{- $declared := dict "Values" (include "tempo-tenants.lists" . | fromJson) }}
@@ -44,9 +44,11 @@ src/helm/tenants_chart.cpp does the same for `check`.
 {{- if contains "{{" (include "tempo-tenants.declaration" .) }}
 {{- fail "the values contain an unrendered template; replace it with its value" }}
 {{- end }}
-{{- if eq .Values.backend "gateway" }}
 {{- include "tempo-tenants.checkValueless" (list . "tenantsByName" "{}") }}
 {{- include "tempo-tenants.checkValueless" (list . "tokens" "[]") }}
+{{- if eq .Values.backend "gateway" }}
+{{- include "tempo-tenants.checkRevocations" . }}
+{{- include "tempo-tenants.checkNetworkPolicy" . }}
 {{- end }}
 {{- end }}
 
@@ -63,7 +65,7 @@ its empty value. The other two lists need no such check: a token that loses its 
 {{- with include "tempo-tenants.droppedTokens" (list $root $key) | fromJsonArray }}
 {{- fail (printf "%s has no value, which would revoke %s; %s" $key (sortAlpha . | join ", ") $hint) }}
 {{- end }}
-{{- else if lookup "v1" "Secret" $root.Release.Namespace $root.Values.gateway.passwordSecret }}
+{{- else if lookup "v1" "Secret" $root.Release.Namespace (include "tempo-tenants.ownSecret" $root) }}
 {{- /* Tokens outlive their release. Without a cluster nothing is found, and the Job decides. */}}
 {{- fail (printf "%s has no value, which may revoke tokens; %s" $key $hint) }}
 {{- end }}
@@ -78,7 +80,7 @@ its empty value. The other two lists need no such check: a token that loses its 
 {{- $keys = append $keys . }}
 {{- end }}
 {{- end }}
-{{- if and $keys (eq .Values.backend "gateway") (not (include "tempo-tenants.seesCluster" .)) }}
+{{- if and $keys (not (include "tempo-tenants.seesCluster" .)) }}
 {{- join "," $keys }}
 {{- end }}
 {{- end }}
@@ -100,7 +102,7 @@ its empty value. The other two lists need no such check: a token that loses its 
 {{- $dropped := list }}
 {{- range $stored.tokens }}
 {{- $name := toString .name }}
-{{- if and (has (print "tempo-token-" $name) $active) (not (hasKey $declared (print "tokens/" $name))) }}
+{{- if and (has (print "tempo-token-" $name) $active) (ne (toString .status) "inactive") (not (hasKey $declared (print "tokens/" $name))) }}
 {{- /* An entry of tenantsByName takes its access policies with it. So does a list of them that has no value either. */}}
 {{- $isShort := and (regexMatch "^(read|write)-" $name) (eq $name (toString .access_policy)) (not (hasKey $declared (print "access_policies/" $name))) }}
 {{- $isListed := or (not $isShort) (kindIs "invalid" $root.Values.access_policies) }}
@@ -148,7 +150,8 @@ its empty value. The other two lists need no such check: a token that loses its 
 
 {{- define "tempo-tenants.checkNames" -}}
 {{- $atGateway := eq .Values.backend "gateway" }}
-{{- if and $atGateway (not .Values.tenants) }}
+{{- /* With the admin API, an access policy for the tenant "*" needs no declared tenant. */}}
+{{- if and (not .Values.tenants) (or $atGateway (not .Values.access_policies)) }}
 {{- fail "no tenant is declared, which would revoke every token; pass the declaration with --values, and set status: inactive to revoke" }}
 {{- end }}
 {{- range $list := list "tenants" "access_policies" "tokens" }}

@@ -24,8 +24,10 @@ policies with the same name, the later one counts.
 {{- end }}
 {{- end }}
 {{- end }}
-{{- $generation := ternary .rotation dict (kindIs "map" .rotation) | dig "generation" 1 | int }}
-{{- $_ := set $logins (toString .name) (dict "tenants" (keys $tenants) "scopes" (toStrings $policy.scopes | uniq) "generation" $generation) }}
+{{- $rotation := ternary .rotation dict (kindIs "map" .rotation) }}
+{{- $overlapEnd := toDate "2006-01-02T15:04:05Z07:00" (toString $rotation.oldValueUntil | upper) }}
+{{- $_ := set $logins (toString .name) (dict "tenants" (keys $tenants) "scopes" (toStrings $policy.scopes | uniq)
+      "generation" (dig "generation" 1 $rotation | int) "hasOverlapEnded" (not (or $overlapEnd.IsZero ($overlapEnd.After now)))) }}
 {{- end }}
 {{- toJson $logins }}
 {{- end }}

@@ -26,6 +26,11 @@ declaration. The gateway's Job reads no Secret of an inactive token.
 {{- toJson $secrets }}
 {{- end }}
 
+{{/* The Secret that tells the Job which tokens it has issued: the password file, or the record in src/provision/token_record.hpp. */}}
+{{- define "tempo-tenants.ownSecret" -}}
+{{ ternary .Values.gateway.passwordSecret (print (include "tempo-tenants.fullname" .) "-issued") (eq .Values.backend "gateway") }}
+{{- end }}
+
 {{/* Releases of one name in two namespaces may both write to a third. */}}
 {{- define "tempo-tenants.role" -}}
 {{ include "tempo-tenants.fullname" . }}.{{ .Release.Namespace }}

@@ -3,7 +3,7 @@ What an upgrade does to the tokens, for the notes. It takes the root context, th
 is a JSON object with three sets of names:
   issued     tokens that begin to work;
   revoked    tokens that stop working;
-  unrevoked  removed tokens that keep working with the admin API, as in src/tempo/declared/access_changes.cpp.
+  unrevoked  removed tokens that keep working with the admin API, because the Job has not recorded them.
 */}}
 {{- define "tempo-tenants.tokenChanges" -}}
 {{- $root := first . }}
@@ -13,13 +13,14 @@ is a JSON object with three sets of names:
 {{- $after := include "tempo-tenants.logins" $declared | fromJson }}
 {{- $changes := dict "issued" dict "revoked" dict "unrevoked" dict }}
 {{- if eq $root.Values.backend "admin-api" }}
-{{- /* What is removed from the declaration stays on the server as it was. */}}
+{{- $record := lookup "v1" "Secret" $root.Release.Namespace (include "tempo-tenants.ownSecret" $root) | dig "data" "tokens" "" | b64dec }}
+{{- /* A removed tenant or access policy stays on the server as it was. */}}
 {{- $onServer := pick $stored "tokens" }}
 {{- range list "tenants" "access_policies" }}
 {{- $_ := set $onServer . (concat (get $stored . | default list) (get $declared . | default list)) }}
 {{- end }}
 {{- range $token, $login := include "tempo-tenants.logins" $onServer | fromJson }}
-{{- if and $login.tenants (not (hasKey $after $token)) }}
+{{- if and $login.tenants (not (hasKey $after $token)) (not (contains (printf " %s\n" $token) $record)) }}
 {{- $_ := set $changes.unrevoked $token true }}
 {{- end }}
 {{- end }}

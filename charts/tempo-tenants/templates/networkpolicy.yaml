@@ -21,4 +21,15 @@ spec:
         {{- with .Values.networkPolicy.alsoFrom }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
+{{- else if and (eq .Values.backend "gateway") (kindIs "invalid" .Values.networkPolicy.enabled) (include "tempo-tenants.endsAccess" .) }}
+{{- /* A revocation may leave the value unset. Helm would then delete a NetworkPolicy that an earlier revision has created. */}}
+{{- $stored := lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace (include "tempo-tenants.fullname" .) }}
+{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $stored) .Release.Name }}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "tempo-tenants.metadata" . | nindent 2 }}
+spec:
+  {{- toYaml $stored.spec | nindent 2 }}
+{{- end }}
 {{- end }}

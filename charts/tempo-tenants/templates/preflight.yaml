@@ -32,13 +32,6 @@ metadata:
     tempo-admission.io/backend: {{ $.Values.backend }}
     helm.sh/hook: {{ $hook.events }}
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
-    {{- with ($.Values.otherNamespaces | default dict).removalAnnotation }}
-    {{- $names := list }}
-    {{- range $hook.lists.tenants }}
-    {{- $names = append $names .name }}
-    {{- end }}
-    {{ quote . }}: {{ join "," $names | quote }}
-    {{- end }}
 data:
   tenants.yaml: |
     {{- toYaml $hook.lists | nindent 4 }}

@@ -2,7 +2,7 @@
 {{- range include "tempo-tenants.missingNamespaces" . | fromJsonArray }}
 {{- $_ := unset $secrets . }}
 {{- end }}
-{{- $own := ternary (list .Values.gateway.passwordSecret) list (eq .Values.backend "gateway") }}
+{{- $own := list (include "tempo-tenants.ownSecret" .) }}
 {{- $_ := set $secrets .Release.Namespace (concat $own (get $secrets .Release.Namespace | default list)) }}
 {{- $account := include "tempo-tenants.fullname" . }}
 {{- $role := include "tempo-tenants.role" . }}

@@ -38,6 +38,12 @@ tests:
   asserts:
   - failedTemplate: {errorPattern: no tenant is declared}
 
+- it: refuses an empty declaration with the admin API too
+  template: configmap.yaml
+  set: {backend: admin-api, adminApi.url: "https://admin", tenants: [], access_policies: [], tokens: []}
+  asserts:
+  - failedTemplate: {errorPattern: no tenant is declared}
+
 - it: runs the Job as a hook of Helm and of Argo CD
   template: job.yaml
   asserts:
@@ -87,13 +93,13 @@ tests:
   asserts:
   - equal: {path: "rules[1].resourceNames", value: [tempo-gateway-htpasswd, tempo-token-collector-b, tempo-token-grafana]}
 
-- it: allows no Secret if it needs none
+- it: allows only the token record if no token is declared
   template: rbac.yaml
   documentIndex: 1
   set: {backend: admin-api, adminApi.url: "https://admin", tokens: [], strict: true}
   asserts:
-  - lengthEqual: {path: rules, count: 1}
-  - equal: {path: "rules[0].resources", value: [configmaps]}
+  - lengthEqual: {path: rules, count: 2}
+  - equal: {path: "rules[1].resourceNames", value: [tenants-tempo-tenants-issued]}
 
 - it: lets only Tempo and the named peers reach the components
   template: networkpolicy.yaml
@@ -104,6 +110,12 @@ tests:
       - from:
         - podSelector: {matchLabels: {app.kubernetes.io/name: tempo}}
         - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
+
+- it: needs a choice about the NetworkPolicy
+  template: configmap.yaml
+  set: {networkPolicy.enabled: null}
+  asserts:
+  - failedTemplate: {errorPattern: write false until they all use the gateway}
 
 - it: lets the Job reach the admin API
   template: networkpolicy.yaml

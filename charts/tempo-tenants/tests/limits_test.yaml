@@ -2,7 +2,7 @@
 suite: The tenants' limits
 release: {name: tenants, namespace: tempo}
 templates: [limits.yaml]
-set: {tenantsByName: {shop: {}}}
+set: {tenantsByName: {shop: {}}, networkPolicy.enabled: true}
 tests:
 - it: renders nothing unless asked
   asserts:

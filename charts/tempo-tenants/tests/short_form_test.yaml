@@ -1,7 +1,7 @@
 # tests/e2e/test_provision_short_form.py compares the short form with the lists, and with what `check` sees.
 suite: The short form and rotations
 release: {name: tenants, namespace: tempo}
-set: {tenantsByName: {shop: {}}}
+set: {tenantsByName: {shop: {}}, networkPolicy.enabled: true}
 tests:
 - it: makes five entries of one name
   template: configmap.yaml

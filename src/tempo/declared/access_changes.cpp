@@ -14,7 +14,6 @@
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
-#include "tempo_admission/tempo/declared_tokens.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
@@ -168,25 +167,6 @@ std::vector<AccessChange> access_changes(const DeclaredObjects& before,
   collector.compare("access policy", before.access_policies, after.access_policies);
   collector.compare("tenant", before.tenants, after.tenants);
   return std::move(collector).take();
-}
-
-std::vector<std::string> describe_unrevoked_tokens(const DeclaredObjects& before,
-                                                   const DeclaredObjects& after,
-                                                   std::chrono::sys_seconds now) {
-  // A tenant or access policy that was removed from the declaration remains on the server.
-  DeclaredObjects on_server = after;
-  on_server.tenants.insert(before.tenants.begin(), before.tenants.end());
-  on_server.access_policies.insert(before.access_policies.begin(), before.access_policies.end());
-  std::vector<std::string> lines;
-  for (const auto& [name, token] : before.tokens) {
-    const bool works = token.is_active && expiry_at(now, token.expiration) != Expiry::passed &&
-                       !active_tenants(on_server, token.access_policy).empty();
-    if (works && !after.tokens.contains(name))
-      lines.push_back("token " + (may_repeat(name) ? name : "<redacted>") +
-                      " keeps working, because removing it does not revoke it in the admin API; "
-                      "to revoke it, declare it with status: inactive");
-  }
-  return lines;
 }
 
 }  // namespace tempo_admission::tempo

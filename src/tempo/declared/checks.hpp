@@ -22,6 +22,9 @@ namespace tempo_admission::tempo {
 struct LocatedText {
   std::string_view text;  // valid while its document lives
   Location location;
+
+  // Returns the location for a finding whose message repeats the text.
+  [[nodiscard]] Location quoted() const { return location.quoting(text); }
 };
 
 // Members that are absent or could not be read are nullopt, here and below.
@@ -83,6 +86,7 @@ struct NameFault {
   const FindingInfo* info = nullptr;
   std::string message;
   std::string hint;
+  bool quotes_name = true;
 };
 
 // nullopt for a valid name. Never repeats a name that looks like a credential.

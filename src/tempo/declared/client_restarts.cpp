@@ -1,5 +1,5 @@
-// Finds the clients that must read their token's Secret again. At the gateway, the user name
-// encodes the token's tenants and scopes, so it changes with them.
+// Finds the clients that lose access or must read their token's Secret again. At the gateway, the
+// user name encodes the token's tenants and scopes, so it changes with them.
 #include <algorithm>
 #include <chrono>
 #include <set>
@@ -19,6 +19,7 @@ struct GatewayLogin {
   std::set<std::string> tenants;  // empty if the token does not work
   std::set<std::string> scopes;
   int generation = 1;
+  bool has_overlap_ended = false;  // whether the rotation's `oldValueUntil` has passed
 };
 
 GatewayLogin gateway_login_of_token(const DeclaredObjects& declared, const std::string& name,
@@ -30,7 +31,8 @@ GatewayLogin gateway_login_of_token(const DeclaredObjects& declared, const std::
     return {};
   return {.tenants = active_tenants(declared, token.access_policy),
           .scopes = policy->second.scopes,
-          .generation = token.generation};
+          .generation = token.generation,
+          .has_overlap_ended = expiry_at(now, token.old_value_until) == Expiry::passed};
 }
 
 bool has_all_tenants_and_scopes_of(const GatewayLogin& login, const GatewayLogin& other) {
@@ -57,6 +59,19 @@ std::string_view explain_restart(const GatewayLogin& old_login, const GatewayLog
 }
 
 }  // namespace
+
+bool ends_gateway_access(const DeclaredObjects& before, const DeclaredObjects& after,
+                         std::chrono::sys_seconds now) {
+  return std::ranges::any_of(before.tokens, [&](const auto& token) {
+    const GatewayLogin held = gateway_login_of_token(before, token.first, now);
+    if (held.tenants.empty()) return false;
+    if (!after.tokens.contains(token.first)) return true;
+    const GatewayLogin wanted = gateway_login_of_token(after, token.first, now);
+    const int oldest_generation = held.has_overlap_ended ? held.generation : 1;
+    return !has_all_tenants_and_scopes_of(wanted, held) ||
+           (wanted.has_overlap_ended && wanted.generation > oldest_generation);
+  });
+}
 
 std::vector<ClientRestart> find_required_client_restarts(const DeclaredObjects& before,
                                                          const DeclaredObjects& after,

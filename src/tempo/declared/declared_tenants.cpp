@@ -58,12 +58,17 @@ std::vector<std::pair<std::size_t, yaml::Document>> read_parts(
 
 void check_backend(const Declaration& declaration, const DeclaredObjects& objects,
                    std::string_view backend, DeclaredReport& report) {
-  if (backend == gateway_backend) {
-    check_for_gateway(declaration, objects, report);
-  } else if (!backend.empty() && backend != admin_api_backend) {
+  if (backend.empty()) return;
+  if (backend != gateway_backend && backend != admin_api_backend) {
     report.add(code::declared_unknown_backend, {}, "unknown backend " + quoted_or_redacted(backend),
                "write gateway or admin-api");
+    return;
   }
+  if (backend == gateway_backend) check_for_gateway(declaration, objects, report);
+  if (declaration.tenants.empty() && declaration.access_policies.empty())
+    report.add(code::declared_unenforceable, {},
+               "the declaration is empty, which would revoke every token",
+               "declare a tenant; to revoke every token, remove only the tokens");
 }
 
 }  // namespace

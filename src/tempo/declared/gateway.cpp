@@ -100,10 +100,6 @@ void check_for_gateway(const Declaration& declaration, const DeclaredObjects& ob
   for (const auto& policy : declaration.access_policies)
     check_gateway_can_enforce_policy(policy, report);
   check_user_names(declaration, objects, report);
-  if (declaration.tenants.empty() && declaration.access_policies.empty())
-    report.add(code::declared_unenforceable, {},
-               "the declaration is empty, which would revoke every token",
-               "declare a tenant; to revoke every token, remove only the tokens");
 }
 
 }  // namespace tempo_admission::tempo

@@ -56,7 +56,7 @@ std::optional<NameFault> tenant_fault(NamedThing thing, std::string_view name) {
     return NameFault{&code::declared_long_name,
                      "tenant name is longer than 58 characters: the admin API refuses the access "
                      "policies write-NAME and read-NAME",
-                     "use at most 58 characters"};
+                     "use at most 58 characters", /*quotes_name=*/false};
   return std::nullopt;
 }
 

@@ -217,7 +217,7 @@ class PartReader {
       return std::nullopt;
     }
     if (!is_text(node)) {
-      report_.add(code::declared_wrong_type, where.about(node.text()),
+      report_.add(code::declared_wrong_type, where.about(node.text()).quoting(node.text()),
                   "YAML does not read " + quoted_or_redacted(node.text()) + " as a string",
                   "quote it", in_quotes(node.text()));
       return std::nullopt;

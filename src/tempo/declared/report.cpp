@@ -18,14 +18,16 @@ void DeclaredReport::add(const FindingInfo& code, const Location& location, std:
     items_.push_back(std::move(item));
   report_.set_tenant(static_cast<std::uint32_t>(items_.size() - 1));
   if (admits(code)) {
-    if (looks_like_secret(message)) message = unspoken;
+    const bool is_unspoken = looks_like_secret(message);
+    if (is_unspoken) message = unspoken;
     report_.set_part(location.part);
     report_.keep(code, location.position, location.path,
-                 {.message = std::move(message),
-                  .hint = std::move(hint),
-                  .fix = std::move(fix),
-                  .detail = detail,
-                  .offending_value = std::string(location.subject)});
+                 Message{.message = std::move(message),
+                         .hint = std::move(hint),
+                         .fix = std::move(fix),
+                         .detail = detail,
+                         .offending_value = std::string(location.subject)}
+                     .quoting({is_unspoken ? "" : location.quoted_value}));
   }
   report_.set_tenant(no_tenant);
 }

@@ -25,8 +25,12 @@ struct Location {
   Position position;
   // The value or name that a finding here is about. It tells an old finding from a new one.
   std::string_view subject = {};
+  std::string_view quoted_value = {};  // the value of this line that the message repeats
 
   [[nodiscard]] Location about(std::string_view text) const { return {part, path, position, text}; }
+  [[nodiscard]] Location quoting(std::string_view text) const {
+    return {part, path, position, subject, text};
+  }
 };
 
 // An item of one of the declaration's lists: its part, and its path, such as "tokens[2]".

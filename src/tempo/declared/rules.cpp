@@ -88,11 +88,12 @@ class DeclaredRules {
       if (!thing.name) continue;
       const auto& [text, location] = *thing.name;
       if (const auto fault = check_declared_name(kind, text))
-        report_.add(*fault->info, location, fault->message, fault->hint);
+        report_.add(*fault->info, location.quoting(fault->quotes_name ? text : ""), fault->message,
+                    fault->hint);
       if (names.candidates.size() < max_candidates) names.candidates.push_back(text);
       const auto [earlier, is_new] = names.first.emplace(text, &location);
       if (!is_new)
-        report_.add(code::declared_duplicate_name, location,
+        report_.add(code::declared_duplicate_name, location.quoting(text),
                     "duplicate " + std::string(to_string(kind)) + " " + quoted_or_redacted(text),
                     "the first one is " + report_.describe(*earlier->second) +
                         "; names must be unique across all keys");
@@ -102,7 +103,7 @@ class DeclaredRules {
 
   void check_status(const std::optional<LocatedText>& status) {
     if (!status || is_one_of(status->text, statuses)) return;
-    report_.add(code::declared_bad_status, status->location,
+    report_.add(code::declared_bad_status, status->quoted(),
                 quoted_or_redacted(status->text) + " is not a valid status",
                 "write active or inactive",
                 nearest_declared_fix(status->text, NameList(statuses.begin(), statuses.end())));
@@ -115,16 +116,16 @@ class DeclaredRules {
     };
     const auto& allowed = settings_.secret_namespaces;
     if (!has_dns_label_form(written.text) || written.text.size() > max_namespace_bytes) {
-      report_.add(code::declared_secret_namespace, written.location,
+      report_.add(code::declared_secret_namespace, written.quoted(),
                   quoted_or_redacted(written.text) + " is not a valid namespace name" + user(),
                   "use at most 63 of a-z 0-9 -, with a letter or digit at both ends");
     } else if (!allowed.empty() && !is_one_of(written.text, allowed)) {
-      report_.add(code::declared_secret_namespace, written.location,
+      report_.add(code::declared_secret_namespace, written.quoted(),
                   "token Secrets may not be written to namespace " +
                       quoted_or_redacted(written.text) + user(),
                   nearest_declared(written.text, NameList(allowed.begin(), allowed.end())));
     } else if (allowed.empty() && written.text.starts_with("kube-")) {
-      report_.add(code::declared_system_namespace, written.location,
+      report_.add(code::declared_system_namespace, written.quoted(),
                   "the Job may create Secrets in " + quoted_or_redacted(written.text) +
                       ", a namespace of Kubernetes itself" + user(),
                   "use the namespace of the token's clients");
@@ -139,7 +140,7 @@ class DeclaredRules {
     for (const auto& scope : policy.scopes) {
       check_scope(scope, name);
       if (!seen.insert(scope.text).second)
-        report_.add(code::declared_duplicate_scope, scope.location,
+        report_.add(code::declared_duplicate_scope, scope.quoted(),
                     "duplicate scope " + quoted_or_redacted(scope.text));
     }
   }
@@ -167,7 +168,7 @@ class DeclaredRules {
     if (hint.empty() && kind == NamedThing::tenant)
       hint = "remove this realm if the tenant has left, or else declare the tenant";
     report_.add(
-        code, name.location,
+        code, name.quoted(),
         std::string(to_string(kind)) + ' ' + quoted_or_redacted(name.text) + " is not declared",
         hint);
   }
@@ -176,7 +177,7 @@ class DeclaredRules {
     if (!is_one_of(scope.text, scopes)) {
       if (!report_.admits(code::declared_unknown_scope)) return;
       const auto hint = nearest_declared(scope.text, NameList(scopes.begin(), scopes.end()));
-      report_.add(code::declared_unknown_scope, scope.location,
+      report_.add(code::declared_unknown_scope, scope.quoted(),
                   "unknown scope " + quoted_or_redacted(scope.text),
                   hint.empty() ? "supported values: traces:read, traces:write, admin" : hint,
                   // The scope that may do everything is never written for the user.
@@ -209,7 +210,8 @@ class DeclaredRules {
     if (settings_.require_expiration) code.effect = Effect::error;
     const Location location{token.location.part, token.location.path + ".expiration",
                             token.location.position};
-    report_.add(code, location, words_.sentence(token, "never expires"),
+    report_.add(code, location.quoting(token.name ? token.name->text : ""),
+                words_.sentence(token, "never expires"),
                 std::string("add an expiration ") + timestamp_form);
   }
 
@@ -224,7 +226,7 @@ class DeclaredRules {
   std::optional<std::chrono::sys_seconds> checked_time(const LocatedText& written) {
     if (const auto time = parse_rfc3339(written.text)) return time;
     const auto meant = meant_timestamp(written.text);
-    report_.add(code::declared_bad_timestamp, written.location,
+    report_.add(code::declared_bad_timestamp, written.quoted(),
                 quoted_or_redacted(written.text) + " is not an RFC 3339 timestamp",
                 "write it " + (meant ? "as " + meant->replacement : timestamp_form), meant);
     return std::nullopt;

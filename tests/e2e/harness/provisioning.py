@@ -17,6 +17,7 @@ from harness.tools import REPOSITORY, binary
 CHART = REPOSITORY / "charts" / "tempo-tenants"
 NAME = "tenants-tempo-tenants"
 MOUNT = "/etc/tempo-tenants"
+NO_NETWORK_POLICY = {"networkPolicy": {"enabled": False}}
 
 
 def pod_command(cluster, job, folder):
@@ -91,11 +92,12 @@ class Tenants:
     """A release in a namespace of its own. The test starts its Job's command, as often as it likes."""
 
     def __init__(self, cluster, folder, namespace=None, **values):
-        self.cluster, self.values = cluster, values
+        self.cluster, self.values = cluster, NO_NETWORK_POLICY | values
         self.namespace = namespace or cluster.create_namespace("tenants")
         self.folder = folder / self.namespace
         self.folder.mkdir()
         self.helm_flags = []
+        self.helm_program = "helm"
 
     def use_admin_api(self, server, ca_file=None):
         metadata = {"name": "admin-token", "namespace": self.namespace}
@@ -150,7 +152,8 @@ class Tenants:
         return applied, self.run()
 
     def helm(self, verb, *arguments, check=True):
-        return self.cluster.helm(verb, "tenants", *arguments, *self.helm_flags, "--namespace", self.namespace, check=check)
+        return self.cluster.helm(verb, "tenants", *arguments, *self.helm_flags, "--namespace", self.namespace, check=check,
+                                 program=self.helm_program)
 
     def run(self, timeout="60s"):
         return Run([f"--timeout={timeout}" if word.startswith("--timeout=") else word for word in self.command]).finish()

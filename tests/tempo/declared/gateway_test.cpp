@@ -69,8 +69,7 @@ TEST(DeclaredAtGateway, ReportsWhatProvisioningRefuses) {
       {with_grant("{tenant: '*'}"), "access_policies[0].realms[0].tenant 4:21"},
       {with_grant("{tenant: abc, label_policies: [{selector: '{a=\"b\"}'}]}"),
        "access_policies[0].realms[0].label_policies[0].selector 4:54"},
-      {with_grant(many), "access_policies[0].name 3:9"},
-      {"tenants: []", " 0:0"}};
+      {with_grant(many), "access_policies[0].name 3:9"}};
   for (const auto& [text, place] : cases) {
     EXPECT_THAT(told_at(gateway_backend, text), ElementsAre("declared/unenforceable " + place));
     EXPECT_THAT(told_at(admin_api_backend, text), IsEmpty());
@@ -78,6 +77,14 @@ TEST(DeclaredAtGateway, ReportsWhatProvisioningRefuses) {
     EXPECT_FALSE(read_declared_objects({{"a", text}}, {}, gateway_backend));
     EXPECT_TRUE(read_declared_objects({{"a", text}}, {}, admin_api_backend));
   }
+}
+
+TEST(DeclaredForABackend, MustNotBeEmpty) {
+  for (const std::string_view backend : {gateway_backend, admin_api_backend}) {
+    EXPECT_THAT(told_at(backend, "tenants: []"), ElementsAre("declared/unenforceable  0:0"));
+    EXPECT_FALSE(read_declared_objects({{"a", "tenants: []"}}, {}, backend));
+  }
+  EXPECT_THAT(told_at("", "tenants: []"), IsEmpty());
 }
 
 TEST(DeclaredAtGateway, DoesNotCallUnreadableTextEmpty) {
