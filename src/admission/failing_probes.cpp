@@ -25,10 +25,9 @@ bool is_failing_probe(const MountedFinding& finding) {
 }
 
 // Returns whether the write replaces pods that are all ready. If a pod is already down, the update
-// may be part of the repair. Returns false for a dry run, because it is checked against the old
-// ConfigMap: a dry run does not store the new one.
+// may be part of the repair.
 bool replaces_healthy_pods(const kube::AdmissionRequest& request) {
-  return !request.dry_run && starts_pods(request) && replicas_of(request.object) > 0 &&
+  return starts_pods(request) && replicas_of(request.object) > 0 &&
          has_ready_pods(request.old_object) && !has_unavailable_pods(request.old_object);
 }
 
@@ -52,13 +51,16 @@ void refuse_failing_probes(Rollout& rollout, MountedFiles& files, const MountedV
   Diagnostic problem =
       diagnostic(code::config_closed_port, Position(),
                  "with " + finding->format_location() + ", " + std::string(finding->description),
-                 std::string(policy::advice_for(finding->detail)) + ", and upgrade again");
-  start_hint_with(
-      problem,
-      breaks_stored_workload
-          ? "that file is already stored, and breaks the next restart of any pod, so roll back now"
-          : "roll back, since Helm may have changed the Services already");
-  end_hint_with(problem, "a workload that was applied before its ConfigMap passes on a retry");
+                 std::string(policy::advice_for(finding->detail)));
+  // A dry run only warns, and has stored nothing to roll back.
+  if (!rollout.request.dry_run) {
+    start_hint_with(problem, breaks_stored_workload
+                                 ? "that file is already stored, and breaks the next restart of "
+                                   "any pod, so roll back now"
+                                 : "roll back, since Helm may have changed the Services already");
+    problem.hint += ", and upgrade again";
+    end_hint_with(problem, "a workload that was applied before its ConfigMap passes on a retry");
+  }
   problem.severity = Severity::error;
   rollout.add(pod_template_field, std::move(problem), {policy::Evidence::workload});
   std::erase_if(new_verdict.nonfatal_findings, is_failing_probe);

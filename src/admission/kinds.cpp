@@ -51,9 +51,9 @@ policy::Decision decide_workload_or_operator_resource(const policy::Policy& poli
                                                       void (&judge)(Rollout&)) {
   auto rollout = start_workload_review_if_selected(policy, question);
   if (!rollout) return {};
-  rollout->decision.rules = {rollout->rule};
+  rollout->result.rules = {rollout->rule};
   judge(*rollout);
-  return policy::concluded(policy, question, std::move(rollout->decision));
+  return policy::concluded(policy, question, std::move(rollout->result));
 }
 
 // Returns the names of the ConfigMaps whose files the checks need.

@@ -236,12 +236,10 @@ void add_flag_violations(const Rollout& rollout, const policy::Setup& setup,
                          MountedVerdict& verdict) {
   const tempo::EffectiveConfig flags(
       {.version = setup.version->version, .containers = setup.containers});
-  policy::Decision decision = apply_policy_to_empty_tempo_yaml(rollout, setup);
-  for (policy::Finding& finding : decision.findings) {
+  const policy::Decision decision = apply_policy_to_empty_tempo_yaml(rollout, setup);
+  for (const policy::Finding& finding : decision.findings) {
     const auto& limit = finding.broken_limit;
     if (!limit || flags.flag_settings_for(limit->field).empty()) continue;
-    // tempo.yaml was not read, so the violation only warns unless the policy sets `strictUpdates`.
-    finding.evidence.add(policy::Evidence::incomplete);
     verdict.violations.push_back(
         to_mounted_violation(finding, *limit, /*config_map=*/"", /*file_role=*/""));
   }

@@ -111,7 +111,7 @@ bool reports_certain_trace_loss(check::CheckReport& report) {
 // was first checked alone, without the stored one.
 void lower_errors_of_improved_tenants_to_warnings(const check::PlacesByError& improvements,
                                                   Rollout& rollout) {
-  for (policy::Finding& finding : rollout.decision.findings) {
+  for (policy::Finding& finding : rollout.result.findings) {
     if (!denies_if_enforced(finding) ||
         !improvements.contains({finding.what.code, finding.what.tenant_name}))
       continue;
@@ -169,7 +169,7 @@ void lower_preexisting_error_to_warning(const policy::FindingCollector& collecto
   collector.weigh(finding);
 }
 
-// Moves the report's findings into the webhook's decision. `old_identities` identifies the findings
+// Moves the report's findings into the review's result. `old_identities` identifies the findings
 // that the stored resource already has, which may then become warnings.
 void move_findings_into_decision(check::CheckReport report,
                                  const std::set<std::string>& old_identities, Rollout& rollout) {
@@ -183,15 +183,15 @@ void move_findings_into_decision(check::CheckReport report,
       lower_preexisting_error_to_warning(collector, finding);
     return rollout.label_finding_with_field_and_rule(resource_field, std::move(finding));
   };
-  policy::Decision& decision = rollout.decision;
+  policy::ReviewResult& merged = rollout.result;
   for (check::CheckResult& result : report.results) {
     for (check::ReportedFinding& reported : result.findings)
-      decision.findings.push_back(adapt_to_review(std::move(reported.finding)));
+      merged.findings.push_back(adapt_to_review(std::move(reported.finding)));
     for (check::SuppressedReport& suppressed : result.suppressed)
-      decision.suppressed.push_back(
+      merged.suppressed.push_back(
           {.finding = adapt_to_review(std::move(suppressed.reported.finding)),
            .reason = suppressed.reason});
-    decision.suppressed_count += result.suppressed_count;
+    merged.suppressed_count += result.suppressed_count;
   }
 }
 

@@ -15,6 +15,7 @@
 
 #include "admission/manifest.hpp"
 #include "admission/rollout.hpp"
+#include "tempo_admission/base/container_directory.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
@@ -49,14 +50,14 @@ bool requests_sidecar_injection(const kube::Object& workload) {
 // Returns whether Tempo would start in the same way in both containers.
 bool have_same_tempo_settings(const Container& a, const Container& b) {
   const auto process_fields = [](const discovery::WorkloadContainer& spec) {
-    return std::tie(spec.image, spec.process.arguments, spec.process.directory,
-                    spec.process.file_systems, spec.process.probed_ports,
-                    spec.process.may_get_sidecar, spec.process.has_flag_as_command);
+    return std::tie(spec.image, spec.process.arguments, spec.process.file_systems,
+                    spec.process.probed_ports, spec.process.may_get_sidecar,
+                    spec.process.has_flag_as_command);
   };
   // A mount puts an `object` such as "ConfigMap/tempo" at a `path`. If only one key of the object
   // is mounted, `source` is that key.
-  const auto mount_fields = [](const discovery::Mount& mount) {
-    return std::tie(mount.path, mount.object, mount.source);
+  const auto is_same_mount = [](const discovery::Mount& x, const discovery::Mount& y) {
+    return is_same_directory(x.path, y.path) && x.object == y.object && x.source == y.source;
   };
   const auto variable_fields = [](const helm::DeclaredVariable& variable) {
     return std::tie(variable.name, variable.fingerprint, variable.object, variable.key);
@@ -64,7 +65,8 @@ bool have_same_tempo_settings(const Container& a, const Container& b) {
   const discovery::WorkloadContainer& spec_a = container_spec(a);
   const discovery::WorkloadContainer& spec_b = container_spec(b);
   return process_fields(spec_a) == process_fields(spec_b) &&
-         std::ranges::equal(spec_a.mounts, spec_b.mounts, {}, mount_fields, mount_fields) &&
+         is_same_directory(spec_a.process.directory, spec_b.process.directory) &&
+         std::ranges::equal(spec_a.mounts, spec_b.mounts, is_same_mount) &&
          std::ranges::equal(a.variables, b.variables, {}, variable_fields, variable_fields);
 }
 

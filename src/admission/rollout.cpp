@@ -26,9 +26,8 @@
 namespace tempo_admission::admission {
 namespace {
 
-// Returns whether the policy treats a possible loss of traces as an error. Either setting does so:
-// - the severity `error` for change/not-known, which is the code of every possible loss;
-// - `strictUpdates`, which treats a change that cannot be verified like a certain loss.
+// Returns whether the policy treats a possible loss of traces as an error. It does so for a
+// change that cannot be verified, and for any possible loss if it makes change/not-known an error.
 bool treats_possible_loss_as_error(const policy::FindingCollector& collector,
                                    const policy::Finding& loss) {
   return collector.is_error(code::change_not_known) ||
@@ -66,7 +65,7 @@ policy::Finding Rollout::label_finding_with_field_and_rule(std::string_view fiel
 
 void Rollout::add(std::string_view field, policy::Finding finding,
                   const policy::Handling& handling) {
-  collector().add(label_finding_with_field_and_rule(field, std::move(finding)), decision, handling);
+  collector().add(label_finding_with_field_and_rule(field, std::move(finding)), result, handling);
 }
 
 // The finding starts in the strictest mode, which the collector lowers to the mode of the rule.

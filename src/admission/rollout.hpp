@@ -22,7 +22,7 @@
 
 namespace tempo_admission::admission {
 
-// Collects the findings about one workload or operator resource in `decision`. Borrows the policy
+// Collects the findings about one workload or operator resource in `result`. Borrows the policy
 // and the `Question`, which holds the request and the ConfigMaps that were fetched for it.
 struct Rollout {
   const policy::Policy& policy;
@@ -30,7 +30,7 @@ struct Rollout {
   // The policy's rule that selected the object, with its mode, such as `warn` or `enforce`.
   policy::RuleHit rule;
   const kube::AdmissionRequest& request = question.request;
-  policy::Decision decision = {};
+  policy::ReviewResult result = {};
 
   // Returns the options with which to run `check` for this request.
   [[nodiscard]] check::CheckOptions check_options() const;
@@ -40,7 +40,7 @@ struct Rollout {
                                                  std::size_t max_bytes) const;
 
   [[nodiscard]] bool is_refused() const {
-    return std::ranges::any_of(decision.findings, policy::denies);
+    return std::ranges::any_of(result.findings, policy::denies);
   }
   // Returns the collector that decides whether a finding refuses the write, warns or is suppressed.
   // It uses the policy, the rule's mode, and the finding's evidence: facts such as "the stored
@@ -50,19 +50,13 @@ struct Rollout {
                                     question.write())
         .with_workload_mode(rule.mode);
   }
-  // Returns whether a finding with this evidence, such as "a file could not be read", only warns
-  // instead of refusing the write.
-  [[nodiscard]] bool evidence_allows_only_warning(policy::EvidenceSet evidence) const {
-    return collector().enforcement_of(evidence) == policy::Enforcement::warn;
-  }
-
   // In the functions below, `field` is the part of the object that a finding is about, such as
   // "spec.template".
 
   // Returns the finding, labelled with this field and with the name of `rule`.
   [[nodiscard]] policy::Finding label_finding_with_field_and_rule(std::string_view field,
                                                                   policy::Finding finding) const;
-  // Adds a finding about `field` to the decision. For a loss of traces that the policy confirms as
+  // Adds a finding about `field` to the result. For a loss of traces that the policy confirms as
   // intended, `handling` points to that confirmation, and the finding is suppressed.
   void add(std::string_view field, policy::Finding finding, const policy::Handling& handling = {});
   // Wraps the diagnostic in a finding, and adds it with the mode of `rule`.

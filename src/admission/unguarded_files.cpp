@@ -2,6 +2,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"
@@ -13,6 +14,7 @@
 #include "tempo_admission/kube/config_map_request.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/rule_for_file.hpp"
@@ -48,14 +50,27 @@ void report_file_no_longer_checked(Rollout& rollout, std::string_view role,
               {policy::Evidence::workload});
 }
 
+// A new Secret has no stored version, and the webhook may not read it. So no review compares its
+// tempo.yaml with the one in the ConfigMap that the workload has mounted until now.
+void warn_of_move_into_secret(Rollout& rollout) {
+  if (auto loss = policy::make_possible_loss_finding(
+          rollout.policy, rollout.request.namespace_name, rollout.question.now,
+          "tempo.yaml moves into a Secret, and was not compared with the old file",
+          "make sure that it has the same retention and storage"))
+    rollout.add(pod_template_field, std::move(loss->finding), loss->handling);
+}
+
 // Reports each Secret from which Tempo reads a file that no rule checks. If tempo.yaml was read
 // from a ConfigMap, the Secret must hold the overrides file. Otherwise it is assumed to hold
 // tempo.yaml.
 void check_mounted_secrets(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
                            const MountedVerdict& new_verdict) {
   const bool holds_overrides = new_verdict.has_read_tempo_yaml();
-  if (new_verdict.secrets.empty() || (!holds_overrides && policy::checks_secrets(rollout.policy)))
+  if (new_verdict.secrets.empty()) return;
+  if (!holds_overrides && policy::checks_secrets(rollout.policy)) {
+    if (old_verdict.has_read_tempo_yaml()) warn_of_move_into_secret(rollout);
     return;
+  }
   const std::string_view role = holds_overrides ? "overrides" : "tempo.yaml";
   const char* hint = holds_overrides ? "keep the tenants in a ConfigMap"
                                      : "set secrets: true in the policy's rule 'config'";
@@ -67,7 +82,7 @@ void check_mounted_secrets(Rollout& rollout, MountedFiles& files, const MountedV
       rollout.add(pod_template_field,
                   diagnostic(code::configmap_not_read, Position(),
                              "Tempo's file in " + location + " is not checked", hint),
-                  {policy::Evidence::unchecked_secret});
+                  {policy::Evidence::advice});
   }
 }
 

@@ -99,16 +99,11 @@ void report_if_checksum_is_for_unstored_config(Rollout& rollout, const kube::Obj
   if (is_one_of(change.after, stored_checksums)) return;
   // If the old checksum does not match either, it may be computed in a way that we do not know.
   if (!is_one_of(change.before, stored_checksums)) return;
-  // With this evidence, the finding only warns unless the policy sets `strictUpdates`.
-  const policy::EvidenceSet evidence{policy::Evidence::incomplete,
-                                     policy::Evidence::awaits_config_map};
-  const std::string name = "ConfigMap " + in_quotes(config_map.name());
   rollout.add(pod_template_field,
               diagnostic(code::manifest_config_not_stored, Position(),
-                         rollout.evidence_allows_only_warning(evidence)
-                             ? name + " was not updated, so the pods restart on the old file"
-                             : name + " was not updated, so fix its error first"),
-              evidence);
+                         "ConfigMap " + in_quotes(config_map.name()) +
+                             " was not updated, so fix its error first"),
+              {policy::Evidence::awaits_config_map});
 }
 
 // This only replaces the hint of the first error, and adds no finding. A finding needs proof that
@@ -116,9 +111,9 @@ void report_if_checksum_is_for_unstored_config(Rollout& rollout, const kube::Obj
 void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = read_checksum_change(request);
-  const auto error = std::ranges::find_if(rollout.decision.findings, policy::denies);
+  const auto error = std::ranges::find_if(rollout.result.findings, policy::denies);
   const bool is_refused_creation =
-      !request.old_object.present() && error != rollout.decision.findings.end();
+      !request.old_object.present() && error != rollout.result.findings.end();
   if (!is_refused_creation || !has_new_checksum_to_verify(request, change)) return;
   const bool matches_stored_file =
       is_one_of(change.after, compute_possible_checksums(config_map, change.annotation));
@@ -127,7 +122,7 @@ void hint_at_unstored_config_if_creation_refused(Rollout& rollout, const kube::O
                      " was probably refused; an earlier warning or the Event Refused says why";
   // Remove the snippets that the user could paste, into the policy or the namespace's ConfigMap of
   // confirmations, to let the write pass. The write would start the pods on the wrong file.
-  error->confirmation = error->owners_entry = {};
+  error->loss.confirmation = error->loss.owners_entry = {};
   error->evidence.add(policy::Evidence::awaits_config_map);
 }
 

@@ -38,6 +38,7 @@
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/pinned_version.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
 #include "tempo_admission/tempo/config.hpp"
@@ -72,11 +73,9 @@ bool deletes_volume_claims(const kube::AdmissionRequest& request) {
 }
 
 // Returns whether plain restarts are checked too. A restart can fail, because the new pods read the
-// files that are stored now. The check needs the policy's option `strictUpdates`, and the right to
-// fetch ConfigMaps.
+// files that are stored now. The check needs the right to fetch ConfigMaps.
 bool should_check_plain_restarts(const Rollout& rollout) {
-  return policy::has_strict_updates(rollout.policy) &&
-         rollout.question.fetched.may_read_config_maps;
+  return rollout.question.fetched.may_read_config_maps;
 }
 
 // Returns whether the write changes the pods in a way that needs a check. The webhook's match
@@ -226,11 +225,8 @@ bool protects_no_pod(const Rollout& rollout, const Change& change,
 // Returns the facts that decide whether "the new pods would not start" refuses the write or only
 // warns.
 policy::EvidenceSet collect_start_failure_evidence(const Rollout& rollout, const Change& change,
-                                                   const MountedVerdict& old_verdict,
-                                                   const MountedVerdict& new_verdict) {
+                                                   const MountedVerdict& old_verdict) {
   policy::EvidenceSet evidence{Evidence::workload};
-  // A finding with `incomplete` evidence only warns, unless the policy sets `strictUpdates`.
-  if (!new_verdict.unread_config_maps.empty()) evidence.add(Evidence::incomplete);
   if (protects_no_pod(rollout, change, old_verdict)) evidence.add(Evidence::protects_no_pod);
   return evidence;
 }
@@ -250,38 +246,35 @@ std::vector<MountedFinding> pick_fatal_findings_to_show(const std::set<MountedFi
   return shown_reasons;
 }
 
-// Returns whether mounting a ConfigMap that does not exist is an error. An update is treated like
-// any other failure to start. A new workload only gets a warning, because the user may simply apply
-// the ConfigMap next.
+// Returns whether mounting a ConfigMap that does not exist is an error in a real write. An update
+// is treated like any other failure to start. A new workload only gets a warning, because the user
+// may simply apply the ConfigMap next.
 bool is_absent_config_map_an_error(const Rollout& rollout, const Change& change,
-                                   const MountedVerdict& old_verdict,
-                                   const MountedVerdict& new_verdict) {
-  policy::EvidenceSet evidence =
-      collect_start_failure_evidence(rollout, change, old_verdict, new_verdict);
-  if (change.before.containers().empty()) evidence.add(Evidence::protects_no_pod);
-  return !rollout.evidence_allows_only_warning(evidence);
+                                   const MountedVerdict& old_verdict) {
+  return !change.before.containers().empty() && !protects_no_pod(rollout, change, old_verdict);
 }
 
 // Reports the mounted ConfigMaps that were not checked.
 void report_unread_config_maps(Rollout& rollout, const Change& change,
                                const MountedVerdict& old_verdict,
                                const MountedVerdict& new_verdict) {
-  const bool refuses_absence =
-      !new_verdict.absent_config_maps.empty() &&
-      is_absent_config_map_an_error(rollout, change, old_verdict, new_verdict);
   for (const auto& [name, reason] : new_verdict.unread_config_maps) {
     const std::string subject = "ConfigMap " + in_quotes(name);
-    if (refuses_absence && new_verdict.absent_config_maps.contains(name))
+    const bool is_error = new_verdict.absent_config_maps.contains(name) &&
+                          is_absent_config_map_an_error(rollout, change, old_verdict);
+    if (is_error && !rollout.request.dry_run) {
       rollout.add(
           pod_template_field,
           diagnostic(code::manifest_would_not_start, Position(),
                      "Tempo would not start, because " + subject + " does not exist",
                      "store the ConfigMap first; if it was refused, that refusal has the cause"));
-    else
-      rollout.add(pod_template_field,
-                  diagnostic(code::configmap_not_read, Position(),
-                             subject + " was not checked, because " + reason),
-                  {Evidence::advice});
+      continue;
+    }
+    Diagnostic problem = diagnostic(code::configmap_not_read, Position(),
+                                    subject + " was not checked, because " + reason);
+    if (is_error && rollout.rule.mode == policy::Mode::enforce)
+      problem.hint = "the real write may be refused, unless the ConfigMap is stored first";
+    rollout.add(pod_template_field, std::move(problem), {Evidence::advice});
   }
 }
 
@@ -332,8 +325,7 @@ void report_start_failures(Rollout& rollout, const Change& change,
                            const MountedVerdict& old_verdict, const MountedVerdict& new_verdict) {
   const Workload& after = *change.after;
   const std::string diagnosis_hint = format_diagnosis_hint(rollout, change.before, after);
-  const policy::EvidenceSet evidence =
-      collect_start_failure_evidence(rollout, change, old_verdict, new_verdict);
+  const policy::EvidenceSet evidence = collect_start_failure_evidence(rollout, change, old_verdict);
   for (const MountedFinding& reason : pick_fatal_findings_to_show(new_verdict.fatal_findings))
     rollout.add(pod_template_field, describe_start_failure(reason, after, diagnosis_hint),
                 evidence);
@@ -423,10 +415,6 @@ bool is_refusal_awaiting_config_map(const policy::Finding& finding) {
   return finding.evidence.has(Evidence::awaits_config_map) && denies(finding);
 }
 
-bool is_dry_run_with_strict_updates(const Rollout& rollout) {
-  return rollout.request.dry_run && policy::has_strict_updates(rollout.policy);
-}
-
 int importance_of(const policy::Finding& finding) {
   if (finding.what.code == code::change_loses_traces.code) return 2;
   return finding.what.code == code::manifest_would_not_start.code ? 1 : 0;
@@ -453,7 +441,7 @@ void check_workload_change(Rollout& rollout, const Change& change) {
     rollout.report_possible_trace_loss(pod_template_field);
   const Workload& after = *change.after;
   const bool tempo_would_load_all_files = run_checks_on_mounted_files(rollout, change);
-  auto& findings = rollout.decision.findings;
+  auto& findings = rollout.result.findings;
 
   // If the workload is refused because its new tempo.yaml is not stored yet, keep only that
   // finding. All others are about the outdated file.
@@ -462,7 +450,7 @@ void check_workload_change(Rollout& rollout, const Change& change) {
     findings = {*refusal};
     return;
   }
-  if (is_dry_run_with_strict_updates(rollout) && !findings.empty()) {
+  if (rollout.request.dry_run && !findings.empty()) {
     // Keep only the most important finding, because many may be false alarms. Flux applies all
     // objects as a dry run before it stores any, so even a valid upgrade is checked against the old
     // ConfigMaps.

@@ -83,9 +83,9 @@ Diagnostic describe_new_default_above_policy_limit(const MountedViolation& viola
   return problem;
 }
 
-// Returns whether the decision already has a finding with this message that is at least as strict.
-bool is_already_reported(const policy::Finding& finding, const policy::Decision& decision) {
-  return std::ranges::any_of(decision.findings, [&](const policy::Finding& earlier) {
+// Returns whether the result already has a finding with this message that is at least as strict.
+bool is_already_reported(const policy::Finding& finding, const policy::ReviewResult& result) {
+  return std::ranges::any_of(result.findings, [&](const policy::Finding& earlier) {
     return earlier.what.message == finding.what.message && earlier.mode >= finding.mode &&
            earlier.what.severity >= finding.what.severity;
   });
@@ -103,7 +103,7 @@ void report_violation(Rollout& rollout, const MountedViolation& violation, Diagn
   rollout.collector().weigh(finding);
   // Report each message once. One flag may break a limit for many tenants, and repeated findings
   // would reveal the number of tenants to a sender who may have no right to read the files.
-  if (!is_already_reported(finding, rollout.decision))
+  if (!is_already_reported(finding, rollout.result))
     rollout.add(pod_template_field, std::move(finding));
 }
 

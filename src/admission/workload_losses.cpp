@@ -69,7 +69,7 @@ void warn_if_v2_compactor_ignores_retention(Rollout& rollout, const MountedVerdi
   const auto is_same_warning = [](const policy::Finding& finding) {
     return finding.what.detail == Detail::unread_retention;
   };
-  if (std::ranges::any_of(rollout.decision.findings, is_same_warning)) return;
+  if (std::ranges::any_of(rollout.result.findings, is_same_warning)) return;
   // There may be no compactor, so the hint becomes "if one runs, roll back or finish the upgrade".
   warning->hint.insert(0, "if one runs, ");
   rollout.add(pod_template_field, *std::move(warning), {policy::Evidence::advice});

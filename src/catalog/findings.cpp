@@ -46,7 +46,8 @@ Diagnostic diagnostic(const FindingInfo& info, Position position, std::string me
           .tempo_rejects = is_refused(info.effect),
           .tempo_fatal = fatal_of(info.effect),
           .cause = info.cause,
-          .impact = info.impact};
+          .impact = info.impact,
+          .states_consequence = fatal_of(info.effect) != Fatal::never};
 }
 
 }  // namespace tempo_admission

@@ -28,6 +28,33 @@ std::string_view last_level_two_heading(std::string_view markdown) {
   return markdown.substr(0, markdown.find('\n'));
 }
 
+// Returns the path from the repository's root for the target of a link on a page in docs/findings.
+// A web address stays as it is.
+std::string path_from_root(std::string_view target, std::string_view page) {
+  if (target.find("://") != not_found) return std::string(target);
+  if (target.starts_with('#')) return "docs/findings/" + std::string(page) + std::string(target);
+  if (target.starts_with("../../")) return std::string(target.substr(6));
+  if (target.starts_with("../")) return "docs/" + std::string(target.substr(3));
+  return "docs/findings/" + std::string(target);
+}
+
+// Rewrites each link as "TEXT (see PATH)", because a relative link leads nowhere in a terminal or
+// in a SARIF viewer. The examples follow the explanation, and stay as they are.
+std::string with_links_spelled_out(std::string_view section, std::string_view page) {
+  std::string text;
+  for (auto middle = section.find("]("); middle < section.find("```");
+       middle = section.find("](")) {
+    const auto open = section.rfind('[', middle);
+    const auto close = section.find(')', middle);
+    if (open == not_found || close == not_found) break;
+    text += section.substr(0, open);
+    text += section.substr(open + 1, middle - open - 1);
+    text += " (see " + path_from_root(section.substr(middle + 2, close - middle - 2), page) + ')';
+    section.remove_prefix(close + 1);
+  }
+  return text + std::string(section);
+}
+
 }  // namespace
 
 std::string severity_words(const FindingInfo& info) {
@@ -49,7 +76,7 @@ std::string page_link(const FindingInfo& info) {
 
 std::string PageSection::shown() const {
   constexpr std::string_view comment = " <!-- ";
-  std::string text(markdown);
+  std::string text = with_links_spelled_out(markdown, page);
   for (auto at = text.find(comment); at != not_found; at = text.find(comment, at))
     text.erase(at, text.find('\n', at) - at);
   return text;
@@ -60,7 +87,8 @@ PageSection page_section(const FindingInfo& info) {
   const auto begin = page.find("### " + std::string(info.code) + '\n');
   if (begin == not_found) return {};
   const std::string_view rest = page.substr(begin);
-  return {.group = last_level_two_heading(page.substr(0, begin)),
+  return {.page = page_name(info),
+          .group = last_level_two_heading(page.substr(0, begin)),
           .markdown = rest.substr(0, std::min(rest.find("\n### "), rest.find("\n## ")))};
 }
 

@@ -1,7 +1,7 @@
 embed_texts(
   OUT ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
   NAMESPACE tempo_admission::policy
-  FILES presets/default.yaml presets/recommended.yaml presets/scrape-gossip-ring.yaml policy.schema.json
+  FILES presets/default.yaml presets/scrape-gossip-ring.yaml policy.schema.json
         lint/known_annotations.yaml testing/tests.schema.json)
 
 add_room(policy
@@ -11,8 +11,10 @@ add_room(policy
     answer/caller_warnings.cpp
     answer/conclusion.cpp
     answer/denial.cpp
+    answer/disclosure.cpp
     answer/finding_text.cpp
     answer/hidden_values.cpp
+    answer/long_hints.cpp
     answer/refusal_note.cpp
     answer/sentences.cpp
     answer/shared_causes.cpp
@@ -28,6 +30,7 @@ add_room(policy
     decide.cpp
     decide_change.cpp
     finding_identity.cpp
+    judge/checked_files.cpp
     judge/config_map.cpp
     judge/config_map_under_rule.cpp
     judge/config_rules/config.cpp
@@ -54,13 +57,20 @@ add_room(policy
     judge/files/tempo_version.cpp
     judge/files/unlabelled.cpp
     judge/files/wanted_config_maps.cpp
+    judge/merged_results.cpp
+    judge/preflight_copy.cpp
     judge/rules_for_both/both_files.cpp
     judge/rules_for_both/built_in_defaults.cpp
+    judge/rules_for_both/checked_pair.cpp
+    judge/rules_for_both/completed_entry.cpp
     judge/rules_for_both/config_beside.cpp
     judge/rules_for_both/default_limits.cpp
+    judge/rules_for_both/entry_advice.cpp
+    judge/rules_for_both/entry_hint.cpp
     judge/rules_for_both/half_upgrade.cpp
     judge/rules_for_both/inherited_retention.cpp
     judge/rules_for_both/lifted_caps.cpp
+    judge/rules_for_both/lost_settings.cpp
     judge/rules_for_both/lost_traces.cpp
     judge/rules_for_both/neighbour_warnings.cpp
     judge/rules_for_both/retention.cpp
@@ -127,6 +137,7 @@ add_room(policy
     services/added_annotations.cpp
     services/annotation_plan.cpp
     services/desired_annotations.cpp
+    services/load_balancer_keys.cpp
     services/nearest_rule.cpp
     services/service.cpp
     services/service_annotations.cpp

@@ -6,6 +6,7 @@
 #include "policy/answer/answer.hpp"
 #include "policy/answer/conclusion.hpp"
 #include "policy/answer/hidden_values.hpp"
+#include "policy/answer/long_hints.hpp"
 #include "policy/answer/refusal_note.hpp"
 #include "policy/answer/writer_warnings.hpp"
 #include "policy/judge/files/held_files.hpp"
@@ -32,6 +33,7 @@ void answer(const Policy& policy, const Question& question, Decision& decision) 
       decision.denial =
           denial_of(decision, request, refusal_note(policy, question, decision, command));
     decision.warnings = warnings_for_writer(policy, question, decision, command);
+    append_long_hints(decision.findings, request.name, decision.warnings);
   }
   decision.audit_annotations = audit_annotations(decision, policy, question.phase, request);
 }
@@ -44,8 +46,7 @@ void record_exempt_write(const Review& review, Decision& decision) {
       matches_any(review.model.exempt.namespaces, request.namespace_name))
     return;
   try {
-    Decision as_for_others;
-    judge_config_map(review, as_for_others);
+    ReviewResult as_for_others = judge_config_map(review);
     decision.is_of_exempt_user = !as_for_others.rules.empty();
     decision.changes = std::move(as_for_others.changes);
     decision.lacks_changes = as_for_others.lacks_changes;
@@ -55,15 +56,25 @@ void record_exempt_write(const Review& review, Decision& decision) {
   }
 }
 
+ReviewResult judge(const Review& review) {
+  const kube::AdmissionRequest& request = review.request;
+  if (request.is_core("Service")) return judge_service(review);
+  if (request.is_core("ConfigMap")) return judge_config_map(review);
+  if (!request.is_core("Secret")) return {};
+  ReviewResult result = judge_config_map(review);
+  forget_secret(result);
+  return result;
+}
+
 }  // namespace
 
 Decision decide(const Policy& policy, const Question& question) {
-  Decision decision;
   const Model& model = in_namespace(policy, question).model();
   const kube::AdmissionRequest& request = question.request;
   const bool is_object = question.holder.is == Holder::Is::object;
-  if (!request.sub_resource.empty() || only_serves_deletion(request)) return decision;
+  if (!request.sub_resource.empty() || only_serves_deletion(request)) return {};
   if (is_object && is_exempt(model.exempt, request)) {
+    Decision decision;
     record_exempt_write({question, model}, decision);
     answer(policy, question, decision);
     return decision;
@@ -72,18 +83,15 @@ Decision decide(const Policy& policy, const Question& question) {
   std::vector<TextRule> rules;
   if (question.holder.is_known_to_be_read_by_tempo())
     review.rules = rules = rules_for_holder(model, question);
-  if (request.is_core("Service")) judge_service(review, decision);
-  if (request.is_core("ConfigMap") || request.is_core("Secret")) judge_config_map(review, decision);
-  if (request.is_core("Secret")) forget_secret(decision);
-  conclude(policy, decision);
+  Decision decision = conclude(policy, judge(review));
   if (is_object) answer(policy, question, decision);
   return decision;
 }
 
-Decision concluded(const Policy& policy, const Question& question, Decision found) {
-  conclude(policy, found);
-  answer(policy, question, found);
-  return found;
+Decision concluded(const Policy& policy, const Question& question, ReviewResult found) {
+  Decision decision = conclude(policy, std::move(found));
+  answer(policy, question, decision);
+  return decision;
 }
 
 }  // namespace tempo_admission::policy

@@ -22,11 +22,11 @@
 #include "policy/model/model.hpp"
 #include "policy/parsed_setup.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/policy/disclosure.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/multitenancy.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
-#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -155,13 +155,6 @@ void lower_losses_to_warn_in_exempt_namespace(const Policy& policy, std::string_
   for (Loss& loss : losses) loss.finding.mode = under_ceiling(loss.finding.mode, Mode::warn);
 }
 
-// Removes credentials from the strings that the user will see.
-void redact_loss(Loss& loss) {
-  tempo::redact(loss.finding.what.message);
-  tempo::redact(loss.finding.what.hint);
-  tempo::redact(loss.finding.confirmation);
-}
-
 // Returns whether an uncertain change of a retention probably does not shorten it. An uncertain
 // retention may still have a likely length, such as a chart's default of 48h. Both the old and the
 // new retention must have such a length.
@@ -210,7 +203,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   for (Loss& loss : losses) {
     // `text` is the file that the finding's position refers to.
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);
-    redact_loss(loss);
+    redact_credentials(loss.finding);
   }
   return losses;
 }

@@ -78,7 +78,7 @@ bool is_list_of_mappings(std::string_view path) {
 }
 
 std::string_view advice_for_foreign_key(std::string_view key) {
-  if (key == "spec") return "write its contents at the top, below extends: recommended";
+  if (key == "spec") return "write its contents at the top, below extends: default";
   if (key == "rules")
     return "rules for Services go below services, and those for tenants below tenants";
   if (is_one_of(key, {"match", "labelSelector", "applyTo"}))

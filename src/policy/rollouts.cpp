@@ -93,10 +93,6 @@ Mode workload_mode(const Policy& policy, std::string_view namespace_name) {
   return rule == rules.end() ? Mode::off : rule->mode;
 }
 
-bool has_strict_updates(const Policy& policy) {
-  return policy.model().has_strict_updates;
-}
-
 bool has_limits_on_tempo_settings(const Policy& policy) {
   const Model& model = policy.model();
   return !model.retention.empty() || std::ranges::any_of(model.texts, [](const TextRule& rule) {

@@ -19,12 +19,12 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/disclosure.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
-#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -101,10 +101,7 @@ std::vector<Loss> find_losses_from_shared_bucket(const Model& model, const Chang
     if (loss.text == nullptr) loss.text = pair.after.text(loss.file);
     description.message.insert(
         0, "this Tempo keeps less than " + std::string(other_name) + " on the same storage, so ");
-    // No credential from Tempo's files may reach the output.
-    tempo::redact(description.message);
-    tempo::redact(description.hint);
-    tempo::redact(loss.finding.confirmation);
+    redact_credentials(loss.finding);
   }
   return losses;
 }

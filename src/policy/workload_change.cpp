@@ -83,7 +83,7 @@ class IgnoredRetentionDetector {
     return LossCause{.before = &intended_.of_process,
                      .after = &applied_.of_process,
                      .missing = uncertainty_reason,
-                     .evidence = {Evidence::certain_if_strict},
+                     .evidence = {Evidence::unverifiable},
                      .hidden = {.before = true}};
   }
 
@@ -134,14 +134,10 @@ bool is_edit_of_pod_flag(const LossCause& cause) {
          is_set_by_pod_flag(*cause.after);
 }
 
-// Turns the causes into findings. Each finding records that it is about a workload, and whether it
-// is based on incomplete knowledge.
+// Turns the causes into findings. Each finding records that it is about a workload.
 std::vector<Loss> build_workload_loss_findings(const Model& model, const ChangeContext& context,
                                                std::vector<LossCause> causes) {
-  for (LossCause& cause : causes) {
-    cause.evidence.add(Evidence::workload);
-    if (!cause.is_certain()) cause.evidence.add(Evidence::incomplete);
-  }
+  for (LossCause& cause : causes) cause.evidence.add(Evidence::workload);
   return build_loss_findings(model, context, std::move(causes));
 }
 
@@ -157,9 +153,9 @@ std::vector<Loss> find_losses_from_update(const Model& model, const ChangeContex
   drop_loss_causes_unrelated_to_workload(after, causes);
   for (LossCause& cause : causes) {
     hide_contents_of_stored_files(cause);
-    // Let a strict policy refuse an edited flag even if the loss is uncertain. This is the only
+    // Refuse an edited flag even if the loss is uncertain. This is the only
     // chance, because the reviews of ConfigMaps never see flags.
-    if (is_edit_of_pod_flag(cause)) cause.evidence.add(Evidence::certain_if_strict);
+    if (is_edit_of_pod_flag(cause)) cause.evidence.add(Evidence::unverifiable);
   }
   return build_workload_loss_findings(model, context, std::move(causes));
 }

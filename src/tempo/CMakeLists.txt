@@ -84,6 +84,7 @@ add_room(tempo
     findings/unknown_field.cpp
     findings/version_search.cpp
     findings/wrong_type.cpp
+    overrides/entry_text.cpp
     overrides/env_expansion.cpp
     overrides/field_text.cpp
     overrides/format_edits.cpp
@@ -118,6 +119,7 @@ add_room(tempo
     overrides/tenant_reader.cpp
     overrides/tenant_values.cpp
     rules/limit_rules.cpp
+    rules/rate_limits.cpp
     rules/rule.cpp
     schema/field_table.cpp
     schema/field_value.cpp

@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/yaml/encoding.hpp"
 
 namespace tempo_admission::yaml {
 namespace {
@@ -101,6 +102,39 @@ SourceText::SourceText(std::string_view raw) {
   }
   text_ = is_utf16 ? std::string_view(converted_.data(), converted_.size())
                    : raw.substr(mark, at - mark);
+}
+
+std::optional<std::string> decode_marked(std::string_view bytes) {
+  if (bytes.starts_with(byte_order_mark)) return std::string(bytes.substr(byte_order_mark.size()));
+  if (!has_utf16_mark(bytes)) return std::nullopt;
+  std::string text;
+  for (std::size_t at = 2; at < bytes.size();) {
+    const Decoded next = decode_utf16(bytes, at);
+    if (next.width == 0)
+      text += '\xFF';
+    else
+      append_utf8(text, next.code_point);
+    at += std::max<std::size_t>(next.width, 2);
+  }
+  return text;
+}
+
+std::string encoded_like(std::string_view original, std::string_view text) {
+  if (!has_utf16_mark(original)) return std::string(byte_order_mark).append(text);
+  const unsigned first_shift = original.front() == '\xFF' ? 0 : 8;
+  std::string bytes(original.substr(0, 2));
+  const auto append_unit = [&](char32_t unit) {
+    bytes += static_cast<char>(unit >> first_shift & 0xFFU);
+    bytes += static_cast<char>(unit >> (8 - first_shift) & 0xFFU);
+  };
+  while (!text.empty()) {
+    const CodePoint next = first_code_point(text);
+    text.remove_prefix(next.length);
+    // RFC 2781: a code point above U+FFFF is encoded as two surrogates with ten bits each.
+    if (next.value > 0xFFFF) append_unit(0xD800 | (next.value - 0x10000) >> 10U);
+    append_unit(next.value > 0xFFFF ? 0xDC00 | (next.value & 0x3FFU) : next.value);
+  }
+  return bytes;
 }
 
 }  // namespace tempo_admission::yaml

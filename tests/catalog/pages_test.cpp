@@ -36,6 +36,32 @@ TEST(Pages, ShowOneSectionWithoutWhatOnlyTestsNeed) {
                     Not(HasSubstr("\n##")), EndsWith("```\n")));
 }
 
+std::string shown(std::string_view markdown) {
+  return PageSection{.page = "config.md", .group = {}, .markdown = markdown}.shown();
+}
+
+TEST(Pages, ShowALinkAsItsTextAndItsPathFromTheRoot) {
+  EXPECT_EQ(shown("Use [the\nhook](../a.md#hook), or [`b`](../../charts/b.yaml)."),
+            "Use the\nhook (see docs/a.md#hook), or `b` (see charts/b.yaml).");
+  EXPECT_EQ(shown("[x](#configx)"), "x (see docs/findings/config.md#configx)");
+  EXPECT_EQ(shown("[y](env.md)"), "y (see docs/findings/env.md)");
+  EXPECT_EQ(shown("`[::]` in [z](https://z.example/)"), "`[::]` in z (see https://z.example/)");
+}
+
+TEST(Pages, LeaveExamplesAndIncompleteLinksAsTheyAre) {
+  for (const char* text : {"Bad:\n\n```yaml\npattern: '[a-z](x)'\n```\n", "a](b)", "[a](b"})
+    EXPECT_EQ(shown(text), text);
+}
+
+TEST(Pages, ShowNoRelativeLinkInAnyExplanation) {
+  for (const FindingInfo* info : all_findings()) {
+    const std::string text = page_section(*info).shown();
+    EXPECT_THAT(text.substr(0, text.find("```")),
+                AllOf(Not(HasSubstr("](")), Not(HasSubstr("(see ../"))))
+        << info->code;
+  }
+}
+
 TEST(Pages, NameWhatTempoDoes) {
   EXPECT_EQ(severity_words(code::overrides_unknown_field), "error, Tempo refuses");
   EXPECT_EQ(severity_words(code::overrides_null_tenant), "error, Tempo crashes");

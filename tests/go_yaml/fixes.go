@@ -103,7 +103,9 @@ func fixFormats(program string, texts map[string]string) (files []string, err er
 			files = append(files, result.File)
 		}
 	}
-	return files, exec.Command(program, slices.Concat(check, files, []string{"--fix"})...).Run()
+	// Some recorded files have an outage that --fix cannot repair, such as a rate without a burst.
+	fix := []string{"--fix", "--fail-on", "error"}
+	return files, exec.Command(program, slices.Concat(check, files, fix)...).Run()
 }
 
 func (t tempo) holdsTheSame(text, fixedFile string) error {

@@ -35,6 +35,7 @@ constexpr std::array<std::string_view, 11> rules = {
 policy::Policy policy_for(std::string_view rule, bool expand_env) {
   const std::string text =
       "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nmode: enforce\n"
+      "severity: {change/loses-traces: warning}\n"  // Only the rule is under test.
       "tempo: {version: \"2.10\", expandEnv: " +
       std::string(expand_env ? "true" : "false") +
       "}\ntenants:\n- name: overrides\n  selector: {matchLabels: {app.kubernetes.io/name: tempo}}\n"

@@ -23,8 +23,11 @@ const std::string other =
     "20000000}\n";
 const std::string bad = "overrides:\n  team-a:\n";
 
+// Losses of traces only warn, because they have tests of their own.
 Policy policy_with(const std::string& more, const std::string& file = "") {
-  return policy_of(policy_text("mode: enforce\n" + file +
+  const std::string severity =
+      file.starts_with("severity") ? "" : "severity: {change/loses-traces: warning}\n";
+  return policy_of(policy_text("mode: enforce\n" + severity + file +
                                "tenants:\n- name: overrides\n  selector: {matchLabels: "
                                "{app.kubernetes.io/name: tempo}}\n  key: overrides.yaml\n  "
                                "format: overrides\n" +

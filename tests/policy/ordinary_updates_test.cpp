@@ -108,7 +108,9 @@ ROWS(Of, OrdinaryUpdate,
 class UpdateOfValidFiles : public OrdinaryUpdate {};
 
 TEST_EACH_ROW(UpdateOfValidFiles, PassesWhereNoTenantIsProtected) {
-  EXPECT_TRUE(validate(default_policy(), update(GetParam().after, GetParam().before)).allowed);
+  // A new path of the overrides file needs a confirmation, because it may lose traces.
+  static const Policy policy = policy_of(policy_text("extends: default\nlossMode: warn\n"));
+  EXPECT_TRUE(validate(policy, update(GetParam().after, GetParam().before)).allowed);
 }
 
 // Large, but in no way an overrides file.

@@ -24,8 +24,11 @@ class RecordedReviews : public TableTest<ReviewSource> {
 };
 
 TEST_EACH_ROW(RecordedReviews, AreAllReadAndOnlyABadMapIsRefused) {
-  for_each([](kube::Phase phase, const Json& review) {
-    const auto decision = judge(default_policy(), phase, review);
+  // The recorded updates switch multitenancy on, or add a tenant without a rate.
+  const Policy policy =
+      policy_of(policy_text("extends: default\nseverity: {change/loses-traces: warning}\n"));
+  for_each([&](kube::Phase phase, const Json& review) {
+    const auto decision = judge(policy, phase, review);
     const auto& object = review["request"]["object"];
     const bool has_typo = object.dump().find("rate_limit_byte:") != std::string::npos;
     EXPECT_EQ(decision.allowed, !has_typo || !is_labelled(object));

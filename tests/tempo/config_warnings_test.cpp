@@ -64,7 +64,8 @@ std::multiset<std::string> ours(const FileResult& judgement, Version version) {
       "config/message-size"};
   std::multiset<std::string> codes;
   for (const auto& diagnostic : judgement.diagnostics) {
-    if (of_running_tempo.contains(diagnostic.code)) continue;
+    if (!diagnostic.code.starts_with("config/") || of_running_tempo.contains(diagnostic.code))
+      continue;
     // Before 2.10, only the storage counts columns.
     if (diagnostic.message.starts_with("too many")) {
       if (version >= Version::v2_10) codes.insert("config/dedicated-column");
@@ -73,8 +74,7 @@ std::multiset<std::string> ours(const FileResult& judgement, Version version) {
     // Tempo 3.0 warns of the flat format, and then does not start with it.
     if (diagnostic.code == "config/legacy-overrides-disabled")
       codes.insert("config/legacy-overrides");
-    if (diagnostic.code.starts_with("config/") &&
-        (diagnostic.severity == Severity::warning || diagnostic.code == "config/dedicated-column"))
+    if (diagnostic.severity == Severity::warning || diagnostic.code == "config/dedicated-column")
       codes.insert(diagnostic.code);
   }
   return codes;

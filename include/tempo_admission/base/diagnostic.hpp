@@ -17,7 +17,8 @@ namespace tempo_admission {
 // An error must be fixed before the file is used; a warning may be intended.
 enum class Severity : unsigned char { warning, error };
 
-// How much a warning matters. It ranks findings in reports, and decides no refusal or exit code.
+// How much a warning matters. It ranks findings in reports, and an outage makes `check` and `scan`
+// fail. It never decides whether the webhook refuses a write.
 enum class Impact : std::uint8_t {
   minor,  // What runs is already what the owner wrote.
   ordinary,
@@ -144,6 +145,11 @@ struct Diagnostic {
   // It is an unknown field that a mistake explains, for a Tempo whose records may lack a few
   // fields. A policy that lowers its severity takes this mark away.
   bool is_named_mistake = false;
+  bool states_consequence = false;  // the message says that Tempo would crash or not start
+  bool advises_scan = false;        // the hint only sends the reader to `scan`
+  bool names_tenant = false;        // the first clause of the message has the name of its tenant
+  // The file's values that the message repeats. An excerpt of the line need not mask them.
+  std::vector<std::string> quoted_values = {};
 
   // True if Tempo rejects the file or exits; no policy may lower such a finding and no cap may hide
   // it.
@@ -152,6 +158,9 @@ struct Diagnostic {
   [[nodiscard]] bool counts_as_stopping() const { return stops_tempo() || is_named_mistake; }
   [[nodiscard]] bool is_minor() const {
     return severity == Severity::warning && impact == Impact::minor;
+  }
+  [[nodiscard]] bool is_outage() const {
+    return severity == Severity::warning && impact == Impact::outage;
   }
 };
 

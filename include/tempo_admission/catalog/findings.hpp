@@ -94,7 +94,8 @@ namespace code {
 [[nodiscard]] const FindingInfo& catalog_row(const Diagnostic& what);
 
 // A diagnostic with the severity, the impact, the cause and the effect on Tempo that its row has. A
-// caller for which one of them differs sets it afterwards.
+// caller for which one of them differs sets it afterwards. If the effect is fatal, the message must
+// say what would happen to Tempo.
 [[nodiscard]] Diagnostic diagnostic(const FindingInfo& info, Position position, std::string message,
                                     std::string hint = {}, std::string path = {});
 

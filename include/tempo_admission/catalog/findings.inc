@@ -112,7 +112,7 @@ FINDING(overrides_ignored_field, "overrides/ignored-field", warning,
 FINDING(overrides_dangerous_switch, "overrides/dangerous-switch", warning,
         "a switch that should not stay on")
 FINDING(overrides_unknown_forwarder, "overrides/unknown-forwarder", warning,
-        "a forwarder that is not in the policy's list")
+        "a forwarder that is not among those of Tempo")
 FINDING(overrides_unknown_processor, "overrides/unknown-processor", warning, "an unknown processor")
 FINDING(overrides_collection_interval, "overrides/collection-interval", warning,
         "a collection interval outside 15 seconds to 5 minutes")
@@ -306,7 +306,7 @@ FINDING(declared_admin_scope, "declared/admin-scope", error,
         "an access policy has the scope `admin`, and the webhook's policy does not allow that")
 FINDING(declared_duplicate_scope, "declared/duplicate-scope", warning, "a scope is listed twice")
 FINDING(declared_unenforceable, "declared/unenforceable", error,
-        "a declaration that the gateway cannot enforce",
+        "a declaration that is empty, or that the gateway cannot enforce",
         .needs_all_values = true)
 FINDING(declared_unknown_backend, "declared/unknown-backend", error,
         "a backend other than `gateway` and `admin-api`")
@@ -398,7 +398,7 @@ FINDING(configmap_defaults_lost, "configmap/defaults-lost", warning,
 FINDING(configmap_cap_lifted, "configmap/cap-lifted", warning,
         "an update that lifts Tempo's cap on a tenant's trace size or live traces by omitting it",
         .is_about_update = true)
-FINDING(configmap_defaults_above_limit, "configmap/defaults-above-limit", warning,
+FINDING(configmap_defaults_above_limit, "configmap/defaults-above-limit", error,
         "a default for tenants, or a flag, that breaks a limit of the policy")
 FINDING(configmap_plaintext_credential, "configmap/plaintext-credential", warning,
         "a plaintext credential in tempo.yaml, readable by anyone who can read ConfigMaps")
@@ -579,7 +579,7 @@ FINDING(manifest_leaves_policy, "manifest/leaves-policy", warning,
 FINDING(manifest_would_not_start, "manifest/would-not-start", error,
         "a workload whose Tempo would not start with the ConfigMaps that it mounts")
 
-FINDING(change_loses_traces, "change/loses-traces", warning,
+FINDING(change_loses_traces, "change/loses-traces", error,
         "a change after which stored traces are deleted, or cannot be read")
 FINDING(change_not_known, "change/not-known", warning,
         "a change to retention, storage or multitenancy that may lose traces")

@@ -16,10 +16,12 @@ namespace tempo_admission {
 [[nodiscard]] std::string page_link(const FindingInfo& info);
 
 struct PageSection {
+  std::string page;           // the name of its file, such as "overrides.md"
   std::string_view group;     // the "## " heading above it; may be empty
   std::string_view markdown;  // the raw section, from its heading to its last line break
 
   // Returns the Markdown without the HTML comments that tell the tests how to run an example.
+  // A link becomes its text, followed by its path from the repository's root.
   [[nodiscard]] std::string shown() const;
 };
 

@@ -53,6 +53,25 @@ struct BrokenLimit {
   std::string reason;
 };
 
+// The members of a Finding that only a loss of traces has.
+struct LossDetails {
+  // The entry for the policy's suppressions, and the same for the owners' ConfigMap, which is empty
+  // if it has no such form.
+  std::string confirmation = {};
+  std::string owners_entry = {};
+  std::size_t expired_confirmations = 0;  // the owners' entries that would have covered it
+  // Of a shorter retention: its tenants, without those whose names the writer may not learn.
+  std::vector<std::string> losing_tenants = {};
+};
+
+// The members of a Finding that are only about the annotations of a Service.
+struct AnnotationDetails {
+  std::string missing = {};  // "key=value", if the finding is that a Service lacks this annotation
+  // "key=value", if the finding is that the webhook would replace a value that it has added.
+  std::string update = {};
+  std::vector<std::string> keys_to_remove = {};  // of a Service's leftover annotations
+};
+
 // A diagnostic and the rule that produced it.
 struct Finding {
   std::string rule = {};  // the rule's name in the policy
@@ -61,25 +80,16 @@ struct Finding {
   Diagnostic what;        // its position is relative to the key's value
   EvidenceSet evidence = {};
   std::optional<Omitted> omitted = {};  // only in the finding that ends a capped list
-  std::string missing = {};  // "key=value", if the finding is that a Service lacks this annotation
   std::optional<Step> step = {};
   std::optional<BrokenLimit> broken_limit = {};
-  // Of a loss: the entry for the policy's suppressions, and the same for the owners' ConfigMap,
-  // which is empty if it has no such form.
-  std::string confirmation = {};
-  std::string owners_entry = {};
   // The rule that the hint introduces. It quotes the policy, so it is never written to a cluster.
   std::string rule_to_add = {};
-  std::size_t expired_confirmations = 0;  // the owners' entries that would have covered it
-  // Of a shorter retention: its tenants, without those whose names the writer may not learn.
-  std::vector<std::string> losing_tenants = {};
   // Why this violation is only a warning. FindingCollector::weigh() sets it.
   Excuse excuse = Excuse::none;
   // Every error has this for the webhook's answer. For a report, only one has it in `what.reasons`.
   std::string reason_of_rule = {};
-  std::vector<std::string> keys_to_remove = {};  // of a Service's leftover annotations
-  // "key=value", if the finding is that the webhook would replace a value that it has added.
-  std::string update = {};
+  LossDetails loss = {};
+  AnnotationDetails annotation = {};
 };
 
 inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions";
@@ -94,8 +104,8 @@ inline constexpr std::string_view pod_template_key = "spec.template";
 [[nodiscard]] inline std::string hint_of(const Finding& finding) {
   std::string hint = hint_with_reasons(finding.what);
   if (!finding.rule_to_add.empty()) return hint + ":\n" + finding.rule_to_add;
-  if (hint.empty() || finding.confirmation.empty()) return hint;
-  return hint + or_confirm + ":\n" + finding.confirmation;
+  if (hint.empty() || finding.loss.confirmation.empty()) return hint;
+  return hint + or_confirm + ":\n" + finding.loss.confirmation;
 }
 
 // What a finding does, once FindingCollector has weighed it. A suppressed one does nothing.
@@ -188,8 +198,8 @@ struct FileVerdict {
   std::optional<bool> runs;     // and run with them?
 };
 
-struct Decision {
-  bool allowed = true;
+// The merged results of all rules for one object, from which the decision is concluded.
+struct ReviewResult {
   std::vector<kube::PatchOp>
       patch;  // sent: of rules in enforce; empty unless the phase is mutate and allowed
   std::vector<kube::PatchOp>
@@ -199,11 +209,7 @@ struct Decision {
   std::size_t suppressed_count = 0;           // all of them
   // While the rules run, this has only the violations that neither list above has room for.
   Excused excused;
-  std::vector<RuleHit> rules;  // every rule that selected the object; empty: no rule applies
-  std::optional<kube::Status> denial;  // present exactly when not allowed
-  std::vector<std::string> warnings;   // to the caller: few, each safe as an HTTP Warning header
-  std::vector<std::pair<std::string, std::string>>
-      audit_annotations;              // sorted; deterministic for the object
+  std::vector<RuleHit> rules;         // every rule that selected the object; empty: no rule applies
   std::vector<TenantChange> changes;  // in a tenant ConfigMap
   std::optional<bool> tempo_accepts;  // would this Tempo load the file? nullopt: no overrides file,
                                       // or not read to the end
@@ -215,7 +221,17 @@ struct Decision {
   bool depends_on_version = false;  // something stops this Tempo that would not stop another
   bool is_of_copy = false;          // the object is a preflight copy, which no Tempo reads
   bool lacks_changes = false;       // a file could not be compared, so `changes` is incomplete
-  bool is_of_exempt_user = false;   // rules select the object, but only its changes are recorded
+};
+
+// The result of a review, and the response that follows from it.
+struct Decision : ReviewResult {
+  bool allowed = true;
+  std::optional<kube::Status> denial = {};  // present exactly when not allowed
+  std::vector<std::string> warnings =
+      {};  // to the caller: few, each safe as an HTTP Warning header
+  // These are sorted, and deterministic for the object.
+  std::vector<std::pair<std::string, std::string>> audit_annotations = {};
+  bool is_of_exempt_user = false;  // rules select the object, but only its changes are recorded
 };
 
 // What the finding says, in words that quote no file. They are valid for the life of the program.
@@ -234,9 +250,5 @@ struct Decision {
 
 // A hint that quotes no file either; empty if this case has none.
 [[nodiscard]] std::string_view advice_for(Detail detail);
-
-// Leaves nothing of what is in a Secret: the code's meaning replaces the message. The position
-// stays, and of the path the names that are Tempo's.
-void forget_values(Diagnostic& what);
 
 }  // namespace tempo_admission::policy

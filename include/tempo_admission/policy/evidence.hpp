@@ -14,12 +14,11 @@ namespace tempo_admission::policy {
 enum class Evidence : std::uint8_t {
   // Is the problem certain?
 
-  // The review could not see an input that matters, such as a mounted ConfigMap. The finding
-  // only warns, unless the policy has `strictUpdates`.
+  // The problem depends on something that the review could not see, such as Tempo's version.
   incomplete,
   // It cannot be verified whether the change loses traces, for example because a bucket's name
-  // becomes ${BUCKET}. With the policy option `strictUpdates`, this counts as a certain loss.
-  certain_if_strict,
+  // becomes ${BUCKET}. This counts as a certain loss.
+  unverifiable,
   // The problem exists only if Tempo runs with -config.expand-env, or only if it runs without.
   one_reading,
   // No rule selects the object. Its files merely look like Tempo's.
@@ -28,7 +27,6 @@ enum class Evidence : std::uint8_t {
   // Is the finding only a notice?
 
   advice,               // The finding is worth knowing, but this write breaks nothing.
-  unchecked_secret,     // A file is in a Secret, and no rule checks Secrets.
   patched_if_enforced,  // The rule only warns or audits. If enforced, it would patch the Service.
 
   // Does the stored object already have the problem?
@@ -50,7 +48,7 @@ enum class Evidence : std::uint8_t {
   confirmed,  // The user has declared in the policy that this loss is intended.
   // Tempo's two files, tempo.yaml and the per-tenant overrides, may be in two ConfigMaps. While one
   // ConfigMap is written, the other is called its "neighbour".
-  neighbour,         // The loss shows only together with the other ConfigMap's file.
+  neighbour,         // The problem shows only together with the other ConfigMap's file.
   unread_neighbour,  // The other ConfigMap was not read, and may set the new retention.
 
   // Does a retention break a limit of the policy, such as "at least 10d"?

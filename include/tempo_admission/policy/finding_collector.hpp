@@ -78,8 +78,7 @@ class FindingCollector {
   void weigh(Finding& finding) const;
 
   // Adds the entry to `result.findings`, and returns true. An entry is a Finding, or a struct with
-  // a member `finding`. Returns false instead if the policy suppresses the finding, or if the
-  // finding is a notice that is reported only with `strictUpdates`.
+  // a member `finding`. Returns false instead if the policy suppresses the finding.
   template <class Result>
   bool add(typename decltype(Result::findings)::value_type entry, Result& result,
            const Handling& handling = {}) const {
@@ -87,7 +86,6 @@ class FindingCollector {
     // A result may be about an object in another namespace than the collector's.
     if constexpr (requires { result.namespace_name; }) namespace_name = result.namespace_name;
     Finding& finding = unwrap_finding(entry);
-    if (is_notice_needing_strict_updates(finding.evidence)) return false;
     weigh(finding);
     const Suppression* suppression =
         find_matching_suppression(finding.what, namespace_name, handling);
@@ -139,9 +137,6 @@ class FindingCollector {
  private:
   static Finding& unwrap_finding(Finding& finding) { return finding; }
   static Finding& unwrap_finding(auto& entry) { return entry.finding; }
-  // Returns whether the finding is a notice that is reported only with `strictUpdates`, and the
-  // policy does not set that option.
-  [[nodiscard]] bool is_notice_needing_strict_updates(EvidenceSet evidence) const;
   [[nodiscard]] const Suppression* find_matching_suppression(const Diagnostic& problem,
                                                              std::string_view namespace_name,
                                                              const Handling& handling) const;

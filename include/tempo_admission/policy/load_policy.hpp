@@ -32,8 +32,8 @@ struct LoadOptions {
 struct ChartSettings {
   std::optional<Mode> mode = {};  // nullopt: the values set none, or an invalid one
   bool has_invalid_mode = false;
-  std::optional<bool> reads_config_maps = {};  // nullopt: the values do not say
-  std::vector<std::string> selectors = {};     // "namespaceSelector" and "objectSelector", if set
+  bool reads_config_maps = true;
+  std::vector<std::string> selectors = {};  // "namespaceSelector" and "objectSelector", if set
 };
 
 struct LoadedPolicy {

@@ -72,10 +72,11 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 [[nodiscard]] std::optional<RuleHit> find_rollout_rule(const Policy& policy,
                                                        const Question& question);
 
-// Turns the findings in `decision` into the answer for the API server. Each finding must already
+// Turns the findings in `found` into the answer for the API server. Each finding must already
 // have its final severity and mode. The result has the verdict, the denial message, the warnings
 // and the audit annotations.
-[[nodiscard]] Decision concluded(const Policy& policy, const Question& question, Decision decision);
+[[nodiscard]] Decision concluded(const Policy& policy, const Question& question,
+                                 ReviewResult found);
 
 // Returns whether the webhook reads the ConfigMaps that a workload mounts, and reports their
 // problems to the user who writes the workload.
@@ -89,10 +90,6 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 // The policy calls that a ratchet.
 [[nodiscard]] bool rule_tolerates_preexisting_errors(const Policy& policy, const Finding& finding);
 
-// Returns the policy's option `strictUpdates`. With that option, the state after each write must be
-// valid, even if the next write might repair it. For example, pointing a working workload at a
-// missing ConfigMap is refused instead of only causing a warning.
-[[nodiscard]] bool has_strict_updates(const Policy& policy);
 // Returns whether the policy restricts the values of Tempo's settings, such as the retention or a
 // tenant's ingestion rate.
 [[nodiscard]] bool has_limits_on_tempo_settings(const Policy& policy);

@@ -47,6 +47,12 @@ struct Webhook {
   std::string group = {};  // if not empty, it sends this group's rollout_kinds and has no resource
 };
 
+// Returns whether the webhook is for workloads, tempo-operator or Secrets. Stored configurations
+// may lack these, and that must not fail an upgrade, so a missing one is only warned of.
+[[nodiscard]] inline bool is_optional(const Webhook& webhook) {
+  return !webhook.group.empty() || webhook.resource == "secrets";
+}
+
 // The webhooks that an API server calls.
 struct RegisteredWebhooks {
   std::vector<Webhook> mutating;
@@ -69,8 +75,8 @@ struct Unsent {
 };
 
 // Services need both phases, ConfigMaps the validating one, which is final. Errs on the safe side:
-// a match condition that webhooks_for() would not write may hide anything. The webhooks for
-// workloads and for tempo-operator are not required, because earlier releases registered none.
+// a match condition that webhooks_for() would not write may hide anything. An optional webhook
+// that is not registered does not count.
 [[nodiscard]] std::vector<Unsent> unsent_requests(const Policy& policy,
                                                   const RegisteredWebhooks& registered);
 

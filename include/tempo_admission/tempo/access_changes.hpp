@@ -26,12 +26,10 @@ struct AccessChange {
                                                        const DeclaredObjects& after,
                                                        std::size_t line_bytes = std::string::npos);
 
-// Returns a message for each token that was removed from the declaration but still works, because
-// removing a token does not revoke it in the admin API. The chart's templates/_token_changes.tpl
-// must agree with this function.
-[[nodiscard]] std::vector<std::string> describe_unrevoked_tokens(const DeclaredObjects& before,
-                                                                 const DeclaredObjects& after,
-                                                                 std::chrono::sys_seconds now);
+// Returns whether the change takes a tenant or a scope from a token that works at the gateway, or
+// ends one of its passwords through a rotation whose `oldValueUntil` has passed.
+[[nodiscard]] bool ends_gateway_access(const DeclaredObjects& before, const DeclaredObjects& after,
+                                       std::chrono::sys_seconds now);
 
 struct ClientRestart {
   std::string token;

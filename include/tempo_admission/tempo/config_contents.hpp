@@ -52,6 +52,9 @@ struct ConfigContents {
 
 // Where this file sets a limit for all tenants: below `overrides.defaults`, or by its flat name.
 [[nodiscard]] std::string path_of_default(std::string_view limit, const ConfigContents& contents);
+// Returns the path below `overrides.defaults` for a flat default, as ConfigContents::fields has it.
+// Other paths stay as they are.
+[[nodiscard]] std::string scoped_config_path(std::string_view path);
 
 // Of the tree that judge_config() judges. Empty if the file cannot be decoded; incomplete if the
 // effort is spent. If older versions may run too (`others`, ascending), it is read as the newest of

@@ -41,7 +41,8 @@ struct OverridesSettings : TempoProcess {
   int replication_factor = 1;  // of the ingester ring; affects tenant_shard_size on 2.x
   // Names in distributor.forwarders of this Tempo; empty: unknown, not checked.
   std::vector<std::string> forwarders = {};
-  bool was_gzipped = false;  // Tempo gets the file as gzip, under a name that ends in .gz
+  bool was_gzipped = false;     // Tempo gets the file as gzip, under a name that ends in .gz
+  bool is_multitenant = false;  // It is read only by the checks of the defaults in tempo.yaml.
 };
 
 // For a tempo.yaml.

@@ -26,6 +26,8 @@ constexpr std::size_t max_name_characters = 48;  // where a name must give way t
 constexpr std::size_t max_place_characters = 32;
 
 std::string_view prefix(const Finding& finding) {
+  if (finding.mode == Mode::enforce && finding.excuse == Excuse::dry_run)
+    return "[dry run] the real write may be refused: ";
   if (finding.mode != Mode::warn) return "";
   if (finding.what.severity != Severity::error) return "[warn] ";
   return finding.evidence.has(Evidence::unlabelled)
@@ -143,7 +145,7 @@ void add(const SharedCause& cause, std::string_view object_name, std::vector<std
 }
 
 bool shares_a_line(const Finding& a, const Finding& b) {
-  return !a.missing.empty() && !b.missing.empty() && a.mode == b.mode &&
+  return !a.annotation.missing.empty() && !b.annotation.missing.empty() && a.mode == b.mode &&
          a.what.severity == b.what.severity;
 }
 
@@ -163,7 +165,7 @@ Finding all_missing(const Finding& first, const std::vector<Finding>& findings,
   for (const auto& finding : findings) {
     if (!shares_a_line(first, finding)) continue;
     if (std::exchange(last_rule, finding.rule) != finding.rule) line.rule += ", " + finding.rule;
-    const std::string_view annotation = finding.missing;
+    const std::string_view annotation = finding.annotation.missing;
     if (&finding != &first && line.what.message.size() + annotation.size() > max_missing_bytes) {
       ++left_out;
       continue;
@@ -216,40 +218,47 @@ bool is_violation_of_tenant(const Finding& finding) {
          !stands_for_whole_file(finding.what);
 }
 
-// A finding about the whole file is placed at one tenant as an example. That tenant may have just
-// been added, so this line names the file instead.
-std::string line_of_old_file(const Finding& finding, const std::vector<Finding>& findings,
-                             std::string_view object_name) {
-  const bool is_refused = std::ranges::any_of(findings, denies);
-  return kube::clean_warning(
-      shortened(object_name, max_name_characters) + ": The file " +
-      shortened(finding.key, max_name_characters) + " already violates the policy." +
-      (is_refused ? "" : " That does not block this change.") + " [" + finding.what.code + ']');
+// Clients print warnings before a refusal, where an old violation would look like its cause.
+std::string start_of_old_violation(std::string_view object_name) {
+  return shortened(object_name, max_name_characters) + ": Unrelated to this change: ";
 }
 
-// The writer is rarely the one to fix these, so they get no details and no advice.
+// A finding about the whole file is placed at one tenant as an example. That tenant may have just
+// been added, so this line names the file instead.
+std::string line_of_old_file(const Finding& finding, std::string_view object_name) {
+  return kube::clean_warning(start_of_old_violation(object_name) + "the file " +
+                             shortened(finding.key, max_name_characters) +
+                             " already violates the policy. [" + finding.what.code + ']');
+}
+
+// The writer is rarely the one to fix these, so they get no values and no advice.
 std::string line_of_old_violations(const std::vector<Finding>& findings,
                                    std::string_view object_name) {
-  const bool is_refused = std::ranges::any_of(findings, denies);
   constexpr std::size_t max_named = 3;
   constexpr std::size_t max_list_characters = 72;
   std::set<std::string_view> tenants;
   std::set<std::string_view> codes;
+  std::set<std::string_view> fields;  // each starts with a dot, or is empty
   bool may_be_more = false;
   for (const Finding& finding : findings) {
     may_be_more |= finding.omitted && is_warned_of(finding);
     if (!is_tolerated(finding) || !is_violation_of_tenant(finding)) continue;
-    tenants.insert(shown_tenant(finding.what));
+    const std::string_view tenant = shown_tenant(finding.what);
+    tenants.insert(tenant);
     codes.insert(finding.what.code);
+    fields.insert(std::string_view(finding.what.path).substr(tenant.size()));
   }
-  const std::string start =
-      shortened(object_name, max_name_characters) + (may_be_more ? ": At least " : ": ") +
-      counted(tenants.size(), "tenant") +
-      (tenants.size() == 1 ? " already violates" : " already violate") + " the policy (";
-  const std::string end = (is_refused ? ")." : "). That does not block this change.") +
-                          (codes.size() == 1 ? " [" + std::string(*codes.begin()) + ']' : "");
   const std::string names = first_few(std::vector(tenants.begin(), tenants.end()), max_named);
-  return kube::clean_warning(start + shortened(names, max_list_characters) + end);
+  std::string text = start_of_old_violation(object_name) + (may_be_more ? "at least " : "") +
+                     counted(tenants.size(), "tenant") + " (" +
+                     shortened(names, max_list_characters) + ") already " +
+                     (tenants.size() == 1 ? "violates" : "violate") + " the policy";
+  const std::string end = codes.size() == 1 ? ". [" + std::string(*codes.begin()) + ']' : ".";
+  if (fields.size() == 1 && !fields.begin()->empty()) {
+    const std::string field = " in " + std::string(fields.begin()->substr(1));
+    if (text.size() + field.size() + end.size() <= max_warning_bytes) text += field;
+  }
+  return kube::clean_warning(text + end);
 }
 
 // Of those that the ratchet lets pass, one that stops Tempo matters most: no pod can restart.
@@ -287,7 +296,7 @@ void add_summaries(const std::vector<Finding>& findings, std::string_view object
     if (is_violation_of_tenant(*tolerated))
       warnings.push_back(line_of_old_violations(findings, object_name));
     else if (stands_for_whole_file(tolerated->what) && !tolerated->what.counts_as_stopping())
-      warnings.push_back(line_of_old_file(*tolerated, findings, object_name));
+      warnings.push_back(line_of_old_file(*tolerated, object_name));
     else
       add({tolerated}, object_name, warnings, more);
   }
@@ -311,12 +320,12 @@ std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings
   if (first == findings.end()) return {};
   Finding refusal = *first;
   // The way on follows, and the error has the way back.
-  if (!first->confirmation.empty() || !owners_command.empty()) refusal.what.hint.clear();
+  if (!first->loss.confirmation.empty() || !owners_command.empty()) refusal.what.hint.clear();
   std::vector<std::string> warnings{WarningText(refusal, object_name, " was refused").text()};
-  if (first->confirmation.empty() && owners_command.empty()) return warnings;
+  if (first->loss.confirmation.empty() && owners_command.empty()) return warnings;
   const std::string way_on = owners_command.empty()
                                  ? "To confirm it, add to the policy's suppressions: " +
-                                       with_single_quotes(first->confirmation)
+                                       with_single_quotes(first->loss.confirmation)
                                  : "To confirm it, run: " + owners_command;
   // An entry that is cut or cleaned would confirm nothing.
   if (kube::clean_text(way_on, max_way_on_bytes) == way_on) warnings.push_back(way_on);
@@ -345,7 +354,7 @@ std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
   for (const auto rank : {Rank::loss, Rank::error, Rank::outage, Rank::warning}) {
     std::set<Mode> with_line;  // of missing annotations
     for (const SharedCause& cause : new_causes(findings, rank)) {
-      if (cause.first->missing.empty()) {
+      if (cause.first->annotation.missing.empty()) {
         add(cause, object_name, warnings, more);
       } else if (with_line.insert(cause.first->mode).second) {
         const Finding line = all_missing(*cause.first, findings, object_name);

@@ -15,15 +15,16 @@
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/verdict/excuses.hpp"
+#include "policy/verdict/rule_result.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/disclosure.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
-#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -98,7 +99,8 @@ void attach_rule_reason(const auto& rule, std::vector<Finding>& findings) {
 // the corrected write needs a different confirmation.
 void drop_confirmation_hints_if_retention_refused(std::vector<Finding>& findings) {
   if (std::ranges::none_of(findings, denies_for_retention)) return;
-  for (Finding& finding : findings) finding.confirmation = finding.owners_entry = std::string();
+  for (Finding& finding : findings)
+    finding.loss.confirmation = finding.loss.owners_entry = std::string();
 }
 
 std::string_view describe_if_error_is_old_or_reverted(const Finding& finding) {
@@ -137,55 +139,47 @@ void replace_hint_if_undo(Finding& finding) {
   finding.what.reasons.clear();
 }
 
-// Removes credentials from the finding, because denials, warnings, the audit record, the log and
-// reports all repeat these strings.
-void redact(Finding& finding) {
-  for (auto* text :
-       {&finding.what.message, &finding.what.path, &finding.what.hint, &finding.missing,
-        &finding.update, &finding.confirmation, &finding.owners_entry, &finding.reason_of_rule})
-    tempo::redact(*text);
-  for (std::string& reason : finding.what.reasons) tempo::redact(reason);
-}
-
 }  // namespace
 
-void append_part(Decision& part, Decision& decision) {
-  if (std::ranges::count(decision.rules, part.rules.front().rule, &RuleHit::rule) == 0)
-    decision.rules.push_back(part.rules.front());
-  for (Finding& finding : part.findings) {
+void append_rule_result(RuleResult of_rule, ReviewResult& merged) {
+  WeighedFindings& weighed = of_rule.weighed;
+  if (std::ranges::count(merged.rules, of_rule.hit.rule, &RuleHit::rule) == 0)
+    merged.rules.push_back(of_rule.hit);
+  for (Finding& finding : weighed.findings) {
     replace_hint_if_undo(finding);
     add_old_error_note_to_hint(finding);
   }
-  for (SuppressedFinding& suppressed : part.suppressed)
+  for (SuppressedFinding& suppressed : weighed.suppressed)
     add_old_error_note_to_hint(suppressed.finding);
   // Each file may report that Tempo's version is newer than this program knows. Once is enough.
-  std::erase_if(part.findings, [&](const Finding& added) {
+  std::erase_if(weighed.findings, [&](const Finding& added) {
     return added.what.code == code::tempo_version_newer.code &&
-           std::ranges::any_of(decision.findings, [&](const Finding& earlier) {
+           std::ranges::any_of(merged.findings, [&](const Finding& earlier) {
              return earlier.what.message == added.what.message && earlier.mode >= added.mode &&
                     earlier.what.severity >= added.what.severity;
            });
   });
-  if (decision.findings.empty())
-    decision.findings = std::move(part.findings);
+  if (merged.findings.empty())
+    merged.findings = std::move(weighed.findings);
   else
-    std::ranges::move(part.findings, std::back_inserter(decision.findings));
-  std::ranges::move(part.suppressed, std::back_inserter(decision.suppressed));
-  decision.suppressed_count += part.suppressed_count;
-  if (!part.excused.empty()) append_excuses(std::move(part.excused), decision.excused);
-  std::ranges::move(part.changes, std::back_inserter(decision.changes));
-  decision.lacks_changes |= part.lacks_changes;
-  if (!part.tempo_version) return;
-  decision.tempo_version = part.tempo_version;
-  decision.tempo_version_from = part.tempo_version_from;
+    std::ranges::move(weighed.findings, std::back_inserter(merged.findings));
+  std::ranges::move(weighed.suppressed, std::back_inserter(merged.suppressed));
+  merged.suppressed_count += weighed.suppressed_count;
+  if (!weighed.excused.empty()) append_excuses(std::move(weighed.excused), merged.excused);
+  std::ranges::move(of_rule.changes, std::back_inserter(merged.changes));
+  merged.lacks_changes |= of_rule.lacks_changes;
+  if (!of_rule.tempo_version) return;
+  merged.tempo_version = of_rule.tempo_version;
+  merged.tempo_version_from = of_rule.tempo_version_from;
 }
 
-void conclude(const Policy& policy, Decision& decision) {
+Decision conclude(const Policy& policy, ReviewResult result) {
+  Decision decision{std::move(result)};
   for (const TextRule& rule : policy.model().texts) attach_rule_reason(rule, decision.findings);
   for (const auto& rule : policy.model().services) attach_rule_reason(rule, decision.findings);
-  for (auto& finding : decision.findings) redact(finding);
-  for (auto& suppressed : decision.suppressed) redact(suppressed.finding);
-  if (decision.findings.empty()) return;
+  for (auto& finding : decision.findings) redact_credentials(finding);
+  for (auto& suppressed : decision.suppressed) redact_credentials(suppressed.finding);
+  if (decision.findings.empty()) return decision;
   drop_confirmation_hints_if_retention_refused(decision.findings);
   mark_rules_that_would_deny(policy, decision);
   if (decision.rules.size() > 1) {
@@ -194,6 +188,7 @@ void conclude(const Policy& policy, Decision& decision) {
   }
   decision.allowed = std::ranges::none_of(decision.findings, denies);
   if (!decision.allowed) decision.patch.clear();
+  return decision;
 }
 
 }  // namespace tempo_admission::policy

@@ -3,17 +3,17 @@
 // refuses or warns.
 #pragma once
 
+#include "policy/verdict/rule_result.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
 
-// Moves the findings of `part` into `decision`. `part` is the result of a single rule, and
-// `decision` collects the results of all rules.
-void append_part(Decision& part, Decision& decision);
+// Adds the result of one rule to those of the earlier rules, except for its verdict on the files.
+void append_rule_result(RuleResult of_rule, ReviewResult& merged);
 
-// Finishes the decision after the last rule has run. It removes credentials from the findings,
-// sorts the findings by rule, drops duplicates, and sets whether the request is allowed.
-void conclude(const Policy& policy, Decision& decision);
+// Removes credentials from the findings, sorts the findings by rule, drops duplicates, and decides
+// whether the request is allowed.
+[[nodiscard]] Decision conclude(const Policy& policy, ReviewResult result);
 
 }  // namespace tempo_admission::policy

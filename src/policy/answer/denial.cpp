@@ -4,7 +4,6 @@
 #include <array>
 
 #include "policy/answer/finding_text.hpp"
-#include "policy/answer/sentences.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -15,7 +14,7 @@ namespace {
 constexpr std::size_t max_lines = 20;
 constexpr std::size_t max_causes = 50;
 constexpr std::size_t max_line_bytes = 550;
-constexpr std::size_t max_confirmation_bytes = 4096;
+constexpr std::size_t max_pasted_bytes = 4096;
 constexpr std::size_t max_field_bytes = 300;
 
 using Denying = std::vector<const Finding*>;
@@ -79,15 +78,15 @@ Statement refusal_of(const Denying& denying, std::size_t index, const Decision& 
   const Finding& finding = *denying[index];
   const Diagnostic& what = finding.what;
   Statement statement = statement_of(finding);
+  if (!attachment_of(what).empty()) statement.advice = lead_of_attachment(what);
   const auto stops_tempo = [](const Finding* other) { return other->what.stops_tempo(); };
   const bool is_read_by_tempo = decision.tempo_accepts == false || decision.tempo_runs == false;
-  if (is_read_by_tempo && what.stops_tempo() &&
-      !mentions(without_quoted_text(what.message), "would") &&
+  if (is_read_by_tempo && what.stops_tempo() && !what.states_consequence &&
       std::ranges::none_of(std::span(denying).first(index), stops_tempo))
     statement.advice.insert(0, what.tempo_fatal == Fatal::later
                                    ? "Tempo would crash; "
                                    : "Tempo would not start with this file; ");
-  if (!finding.confirmation.empty()) statement.advice += or_confirm;
+  if (!finding.loss.confirmation.empty()) statement.advice += or_confirm;
   return statement;
 }
 
@@ -105,10 +104,12 @@ std::string line_of(const Statement& statement, const Finding& finding) {
   return line_with_code(in_sentences(statement, finding), finding.what, max_line_bytes);
 }
 
-// The confirmation of a loss gets a line of its own, to be pasted.
-void add_confirmation(const Finding& finding, std::string& text) {
-  if (text.find(finding.confirmation) == text.npos)
-    text += "\n    " + one_line(finding.confirmation, max_confirmation_bytes);
+// The attachment of a hint and the confirmation of a loss get lines of their own, to be pasted.
+void add_lines_to_paste(const Finding& finding, std::string& text) {
+  if (const std::string_view attachment = attachment_of(finding.what); !attachment.empty())
+    text += "\n    " + one_line(attachment, max_pasted_bytes);
+  if (text.find(finding.loss.confirmation) == text.npos)
+    text += "\n    " + one_line(finding.loss.confirmation, max_pasted_bytes);
 }
 
 // The lines that follow the errors. Each reason stands once, and last, since it names the contact.
@@ -157,7 +158,7 @@ std::string message_of(const Denying& denying, const Decision& decision,
       headline(count_of_errors(denying, decision, 0, "error"), denying, decision, request);
   for (std::size_t i = 0; i < std::min(denying.size(), max_lines); ++i) {
     message += "\n  " + line_of(refusal_of(denying, i, decision), *denying[i]);
-    add_confirmation(*denying[i], message);
+    add_lines_to_paste(*denying[i], message);
   }
   return message + line_of_rest(denying, decision, max_lines);
 }
@@ -167,7 +168,7 @@ bool repeats_a_loss(const Finding& finding, const Denying& earlier) {
   return is_about_loss(finding.what) && std::ranges::any_of(earlier, [&](const Finding* other) {
            return other->what.message == finding.what.message &&
                   other->what.position == finding.what.position &&
-                  other->confirmation == finding.confirmation;
+                  other->loss.confirmation == finding.loss.confirmation;
          });
 }
 
@@ -203,6 +204,9 @@ std::optional<kube::Status> denial_of(const Decision& decision,
   status.reason = kube::status_reason(status.code);
   const std::string ending = ending_of(denying, decision, note);
   status.message = without_deleting_phrases(message_of(denying, decision, request) + ending);
+  // Helm appends its next error to the last line, which must therefore not be one to paste.
+  const std::string_view last_attachment = attachment_of(denying.back()->what);
+  if (!last_attachment.empty() && status.message.ends_with(last_attachment)) status.message += '\n';
   // For 422, kubectl prints the causes in place of the message, so they must say as much.
   const bool causes_replace_message = status.code == 422;
   const std::size_t count = std::min(denying.size(), max_causes);
@@ -211,7 +215,7 @@ std::optional<kube::Status> denial_of(const Decision& decision,
     const std::string field = field_of(finding, request);
     std::string text =
         line_of(after_field(refusal_of(denying, i, decision), field, finding.what), finding);
-    if (causes_replace_message) add_confirmation(finding, text);
+    if (causes_replace_message) add_lines_to_paste(finding, text);
     if (causes_replace_message && i + 1 == count)
       text += line_of_rest(denying, decision, count) + ending;
     status.causes.push_back({cause_reasons.at(static_cast<std::size_t>(finding.what.cause)),

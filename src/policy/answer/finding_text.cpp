@@ -1,6 +1,7 @@
 #include "policy/answer/finding_text.hpp"
 
 #include <algorithm>
+#include <span>
 
 #include "policy/answer/sentences.hpp"
 #include "tempo_admission/base/utf8.hpp"
@@ -18,9 +19,9 @@ std::string place(const Finding& finding) {
   return finding.key + ":" + std::to_string(position.line) + ":" + std::to_string(position.column);
 }
 
-std::string naming_tenant(std::string_view tenant, const std::string& message,
-                          const std::string& noun) {
-  if (tenant.empty() || message.find(in_quotes(tenant)) != std::string::npos) return message;
+std::string naming_tenant(const Diagnostic& what, std::string_view tenant,
+                          const std::string& message, const std::string& noun) {
+  if (tenant.empty() || what.names_tenant) return message;
   return noun + ' ' + in_quotes(tenant) + ": " + message;
 }
 
@@ -32,6 +33,18 @@ std::string hint_in_one_line(std::string_view hint) {
   auto first = hint.substr(0, end);
   if (first.ends_with(':')) first.remove_suffix(1);
   return std::string(first) + " (printed by tempo-admission check)";
+}
+
+std::string_view attachment_of(const Diagnostic& problem) {
+  const std::string_view hint = problem.hint;
+  const auto end = hint.find(":\n");
+  if (problem.tenant_name.empty() || end == hint.npos || std::ranges::count(hint, '\n') > 1)
+    return {};
+  return hint.substr(end + 2);
+}
+
+std::string lead_of_attachment(const Diagnostic& problem) {
+  return problem.hint.substr(0, problem.hint.find(":\n"));
 }
 
 std::string one_line(std::string_view text, std::size_t max_bytes) {
@@ -66,7 +79,7 @@ std::string describe(const Finding& finding, std::size_t max_bytes) {
   text += (text.empty() ? "" : ": ") + what.message;
   if (const std::string hint = hint_with_reasons(what); !hint.empty())
     text += "; " + hint_in_one_line(hint);
-  if (!finding.confirmation.empty()) text += or_confirm;
+  if (!finding.loss.confirmation.empty()) text += or_confirm;
   return line_with_code(text, what, max_bytes);
 }
 
@@ -86,7 +99,7 @@ std::string_view unsaid_path(const Diagnostic& what) {
 }
 
 std::string message_with_tenant(const Diagnostic& what) {
-  return naming_tenant(shown_tenant(what), what.message, "tenant");
+  return naming_tenant(what, shown_tenant(what), what.message, "tenant");
 }
 
 std::vector<std::string_view> reasons_of(const Finding& finding) {
@@ -102,6 +115,12 @@ Statement statement_of(const Finding& finding) {
                       .place = {},
                       .path = std::string(finding.key.empty() ? "" : unsaid_path(what)),
                       .advice = hint_in_one_line(what.hint)};
+  // The last clause introduces the attachment, and is left to those who print that.
+  if (!attachment_of(what).empty()) {
+    const std::vector<std::string> clauses = clauses_of(lead_of_attachment(what));
+    statement.advice =
+        joined(std::span(clauses).first(std::max<std::size_t>(clauses.size(), 1) - 1), "; ");
+  }
   // After "the policy allows at most 5", a bare name of a file would read as the policy's own.
   const bool has_place =
       what.position.known() || (!what.from_policy && finding.key != pod_template_key);
@@ -117,7 +136,7 @@ std::string in_sentences(const Statement& statement, const Finding& finding) {
   std::vector<std::string> clauses = clauses_of(statement.message);
   if (clauses.empty()) clauses.emplace_back();
   std::string& point = clauses.front();
-  point = naming_tenant(statement.tenant, point, "Tenant");
+  point = naming_tenant(finding.what, statement.tenant, point, "Tenant");
   if (point.size() > max_point_characters) point = shortened(point, max_point_characters);
   std::string where = statement.place;
   if (!statement.path.empty()) where += (where.empty() ? "in " : ", in ") + statement.path;

@@ -36,6 +36,13 @@ inline constexpr const char* before_reason = "The policy says: ";
 // A hint of several lines ends in YAML to paste, for which this refers to `check`.
 [[nodiscard]] std::string hint_in_one_line(std::string_view hint);
 
+// A hint about a tenant may end in an "attachment": a second and last line with an entry to paste,
+// or with a list of settings. It is useless if it is cut, so it is shown as a whole or not at all.
+// Returns "" if the hint has none.
+[[nodiscard]] std::string_view attachment_of(const Diagnostic& problem);
+// Returns the first line of a hint that has an attachment, without its colon.
+[[nodiscard]] std::string lead_of_attachment(const Diagnostic& problem);
+
 // Cuts to at most max_characters; a cut string ends in "...".
 [[nodiscard]] std::string shortened(std::string_view text, std::size_t max_characters);
 

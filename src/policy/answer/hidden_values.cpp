@@ -5,14 +5,15 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <utility>
 
+#include "policy/model/model.hpp"
+#include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/disclosure.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/loss.hpp"
-#include "tempo_admission/tempo/field_tree.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -47,22 +48,22 @@ constexpr auto case_words = std::to_array<CaseWords>({
      "a probe's path is not found below http_path_prefix, so new pods fail",
      "replace it with the top-level http_api_prefix"},
     {Detail::probes_mutual_tls, "a probe has no client certificate for Tempo, so new pods fail",
-     "use tcpSocket probes, or probe the internal_server"},
+     "use tcpSocket probes with httpGet: null, or probe the internal_server"},
     {Detail::probes_sidecar,
      "Tempo does not answer a probe, so new pods fail unless a sidecar does",
      "suppress this if one does"},
 });
 
-// A position is always in the new file, so the path of a finding that has one is the copy's.
-void say_only_the_code(std::string_view original, Finding& finding) {
+void say_only_the_code(const Model& model, std::string_view original, Finding& finding) {
+  finding = hidden_for_original(finding, original);
   Diagnostic& what = finding.what;
-  std::string path = what.position.known() ? what.path : "";
-  forget_values(what);
-  what.path = std::move(path);
-  what.hint = "to see the values, apply the change to '" + std::string(original) +
-              "' with kubectl apply --dry-run=server";
-  finding.omitted.reset();
-  finding.reason_of_rule.clear();
+  // The annotation is the policy's, so it may be named. The tenant is only in the original.
+  const auto rule = std::ranges::find(model.texts, finding.rule, &TextRule::name);
+  if (what.code != code::tenants_removed.code || rule == model.texts.end()) return;
+  what.message = "this change removes a tenant that the policy protects";
+  what.hint = "to allow it, list the tenant in the annotation " + rule->changes.removal_annotation +
+              " on ConfigMap '" + std::string(original) +
+              "'; to see its name, apply the change there with kubectl apply --dry-run=server";
 }
 
 }  // namespace
@@ -85,28 +86,19 @@ std::string_view shown_tenant(const Diagnostic& what) {
   return is_in_path ? what.tenant_name : std::string_view();
 }
 
-void forget_values(Diagnostic& what) {
-  what.path = tempo::without_unknown_names(what.path);
-  what.message = meaning_of(what);
-  what.hint.clear();
-  what.reasons.clear();  // A limit's reason tells which tenants or values it is about.
-  if (!what.edits.empty() || !what.no_edits_because.empty())
-    what.no_edits_because = "a Secret is never edited";
-  what.edits.clear();
-}
-
-void forget_secret(Decision& decision) {
+void forget_secret(ReviewResult& decision) {
   for (auto& finding : decision.findings) {
-    forget_values(finding.what);
-    finding.confirmation.clear();
-    finding.reason_of_rule.clear();
-    finding.losing_tenants.clear();
+    finding = hidden_for_secret(finding);
+    // A confirmation stays, because for a Secret it has a digest in place of any value.
+    if (is_about_loss(finding.what)) finding.what.hint = "keep the stored settings";
   }
-  for (auto& suppressed : decision.suppressed) forget_values(suppressed.finding.what);
+  for (auto& suppressed : decision.suppressed)
+    suppressed.finding = hidden_for_secret(suppressed.finding);
   decision.changes.clear();
 }
 
-void forget_original(std::string_view original, const Decision& creation, Decision& update) {
+void forget_original(const Model& model, std::string_view original, const ReviewResult& creation,
+                     ReviewResult& update) {
   std::set<decltype(identity_in_text({}))> own;
   for (const Finding& finding : creation.findings) own.insert(identity_in_text(finding));
   for (const SuppressedFinding& one : creation.suppressed)
@@ -118,7 +110,7 @@ void forget_original(std::string_view original, const Decision& creation, Decisi
         is_about_loss(finding.what) ||
         (finding.evidence.has(Evidence::fetched_file) && finding.evidence.has(Evidence::advice));
     if (!is_safe_to_show && !own.contains(identity_in_text(finding)))
-      say_only_the_code(original, finding);
+      say_only_the_code(model, original, finding);
   };
   for (Finding& finding : update.findings) forget(finding);
   for (SuppressedFinding& one : update.suppressed) forget(one.finding);

@@ -4,13 +4,14 @@
 
 #include <string_view>
 
+#include "policy/model/model.hpp"
 #include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::policy {
 
 // Call this if the reviewed object is a Secret. It removes the Secret's values from the decision,
 // and replaces each finding's message with a fixed sentence about that kind of problem.
-void forget_secret(Decision& decision);
+void forget_secret(ReviewResult& decision);
 
 // Before an upgrade, a Helm hook can try out the new contents of a ConfigMap by creating a copy,
 // such as "tempo-config-preflight" for "tempo-config". The webhook fetches the stored original to
@@ -22,6 +23,7 @@ void forget_secret(Decision& decision);
 //   - as an update of the original, which gives `update`.
 // If a finding is only in `update`, it may quote the original. This function removes the values
 // from each such finding. `original_name` is the name of the original ConfigMap.
-void forget_original(std::string_view original_name, const Decision& creation, Decision& update);
+void forget_original(const Model& model, std::string_view original_name,
+                     const ReviewResult& creation, ReviewResult& update);
 
 }  // namespace tempo_admission::policy

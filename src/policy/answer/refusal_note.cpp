@@ -50,7 +50,7 @@ std::string describe_ignored_confirmations(const Model& model, const Decision& d
   std::vector<std::string> counts;
   std::size_t expired = 0;
   for (const Finding& finding : decision.findings)
-    if (denies(finding)) expired = std::max(expired, finding.expired_confirmations);
+    if (denies(finding)) expired = std::max(expired, finding.loss.expired_confirmations);
   if (expired > 0) counts.push_back(std::to_string(expired) + " expired");
   for (const auto& [error_message, count] : model.ignored_confirmations.by_fault)
     counts.push_back(std::to_string(count) + ' ' + error_message);
@@ -145,9 +145,10 @@ std::string take_owners_command(const Policy& policy, const Question& question,
   if (decision.allowed || !owners_may_confirm(policy, question)) return {};
   std::vector<std::string> entries;
   for (Finding& finding : decision.findings) {
-    if (!denies(finding) || finding.owners_entry.empty()) continue;
-    if (!is_one_of(finding.owners_entry, entries)) entries.push_back(finding.owners_entry);
-    finding.confirmation.clear();
+    if (!denies(finding) || finding.loss.owners_entry.empty()) continue;
+    if (!is_one_of(finding.loss.owners_entry, entries))
+      entries.push_back(finding.loss.owners_entry);
+    finding.loss.confirmation.clear();
   }
   return entries.empty() ? ""
                          : build_confirmation_command(question.request.namespace_name, entries);
@@ -161,7 +162,7 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
   std::string note = describe_ignored_confirmations(model, decision);
   // Above this note, the denial prints each error together with the suppression that confirms it.
   const auto shows_policy_entry = [](const Finding& finding) {
-    return denies(finding) && !finding.confirmation.empty();
+    return denies(finding) && !finding.loss.confirmation.empty();
   };
   if (std::ranges::any_of(decision.findings, shows_policy_entry))
     note +=

@@ -53,7 +53,7 @@ bool changes_version_label(const kube::AdmissionRequest& request) {
 // Returns whether Helm may hide this denial from the user, so that it must be repeated as warnings.
 //
 // Helm continues after a refused update. If it then fails to create an object, it prints only that
-// later error and the warnings. With `strictUpdates`, this happens if a new tempo.yaml or a file
+// later error and the warnings. This happens if a new tempo.yaml or a file
 // for a new version is refused: a new component is then refused too, because it would not start
 // with the stored file. kubectl prints every error. tests/e2e/test_refusals_in_clients.py shows
 // both.
@@ -63,7 +63,7 @@ bool may_helm_hide_denial(const Model& model, const Question& question, const De
                              (request.is_core("ConfigMap") || request.is_core("Secret"));
   const bool is_by_kubectl =
       request.options["fieldManager"].string_or_empty().starts_with("kubectl");
-  return model.has_strict_updates && updates_files && !is_by_kubectl &&
+  return updates_files && !is_by_kubectl &&
          (changes_tempo_yaml(model, question, decision) || changes_version_label(request));
 }
 
@@ -138,10 +138,6 @@ std::vector<Finding> select_findings_for_warnings(const Model& model, const Ques
         return true;
       });
   drop_findings_on_unchanged_variables(request, selected);
-  // If the write is refused, add one of its errors. Otherwise caller_warnings() would word the
-  // warnings as if the write passed. The error itself does not become a warning.
-  const auto error = std::ranges::find_if(decision.findings, denies);
-  if (!selected.empty() && error != decision.findings.end()) selected.push_back(*error);
   return selected;
 }
 

@@ -298,10 +298,10 @@ void attach_suggested_confirmation(std::span<const LossCause> causes, Confirmati
     const bool is_workload_change = causes.front().evidence.has(Evidence::workload);
     entry.new_value = format_write_digest(is_workload_change ? "rollout-" : "write-", context);
   }
-  finding.owners_entry = format_confirmation_as_key_value_pairs(entry);
-  finding.confirmation = format_confirmation_as_policy_yaml(entry);
+  finding.loss.owners_entry = format_confirmation_as_key_value_pairs(entry);
+  finding.loss.confirmation = format_confirmation_as_policy_yaml(entry);
   if (omitted_count > 0)
-    finding.confirmation +=
+    finding.loss.confirmation +=
         "  # the next run prints an entry for " + counted(omitted_count, "other tenant");
 }
 

@@ -5,6 +5,19 @@
 // ${BUCKET}, and the loss is then uncertain. In both a Setting and a LossCause, the member
 // `missing` holds the reason for the uncertainty.
 //
+// A loss is uncertain, and is reported as change/not-known, mainly in these cases:
+// - A setting becomes a variable, its variable changes to an unknown value, or it comes from Helm
+//   values that were not read.
+// - Only one of Tempo's two files is known, or the path of the overrides file changes.
+// - The storage gets a new endpoint, volume or storage class, which may hold the old traces.
+// - A Tempo 2 backend worker gets a shorter retention, and it is not known whether one runs.
+// `check` also reports that code for an unknown chart version, an installation that disappears, and
+// a relevant line that changes in a template or an encrypted file.
+//
+// A shorter retention counts even in a file that Tempo cannot load. It takes effect when a later
+// update repairs the file, and that update would show no change of the retention. For the same
+// reason, removing tempo.yaml is a possible loss: the next file would be compared with nothing.
+//
 // A "block" is one tenant's part of the overrides file. A tenant without a block uses the block
 // "*", or else the tenants' defaults in tempo.yaml.
 #include "policy/change/loss_causes.hpp"
@@ -19,6 +32,7 @@
 #include <vector>
 #include "policy/change/endpoints.hpp"
 #include "policy/change/retention_and_storage.hpp"
+#include "tempo_admission/base/container_directory.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 
 namespace tempo_admission::policy {
@@ -33,14 +47,14 @@ std::string_view reason_value_is_unknown(const Setting& before, const Setting& a
 
 // Returns the possible or certain loss from a changed setting. Some changes can never be proved
 // harmless, because the webhook cannot see a variable's value, or the data at an endpoint or on a
-// volume. The policy option `strictUpdates` treats those changes as certain losses.
+// volume. Those changes are refused like certain losses.
 LossCause cause_for_changed_setting(Kind kind, const Setting& before, const Setting& after) {
   LossCause cause{.kind = kind,
                   .before = &before,
                   .after = &after,
                   .missing = reason_value_is_unknown(before, after)};
   if (before.has_variable || after.has_variable || kind == Kind::endpoint || kind == Kind::volume)
-    cause.evidence.add(Evidence::certain_if_strict);
+    cause.evidence.add(Evidence::unverifiable);
   return cause;
 }
 
@@ -51,6 +65,13 @@ void mark_uncertain(LossCause& cause, std::string_view reason) {
 
 bool is_known_to_be_unset(const Setting& setting) {
   return setting.is_known() && setting.text.empty();
+}
+
+// Returns whether both settings are the path of the backend "local", and name one directory. The
+// settings themselves keep the user's spelling, because confirmations contain a digest of it.
+bool is_same_local_directory(const Setting& before, const Setting& after) {
+  return before.field == "storage.trace.local.path" && before.is_known() && after.is_known() &&
+         is_same_directory(before.text, after.text);
 }
 
 // Returns the setting's value, or "$" if the value is unknown or comes from a variable. Even a
@@ -142,7 +163,7 @@ class LossCauseFinder {
     // unnoticed in two writes: remove the backend, and then set another as if it were the first.
     if (is_known_to_be_unset(after_.backend)) {
       mark_uncertain(causes_.back(), "no backend is set");
-      causes_.back().evidence.add(Evidence::certain_if_strict);
+      causes_.back().evidence.add(Evidence::unverifiable);
     }
     return true;
   }
@@ -154,6 +175,7 @@ class LossCauseFinder {
     const bool had_no_bucket = is_known_to_be_unset(before_.address.front());
     for (std::size_t i = 0; i < std::min(before_.address.size(), after_.address.size()); ++i) {
       if (had_no_bucket && is_known_to_be_unset(before_.address[i])) continue;
+      if (is_same_local_directory(before_.address[i], after_.address[i])) continue;
       if (add_cause_if_setting_changed(Kind::storage, before_.address[i], after_.address[i]))
         return true;
     }
@@ -390,18 +412,15 @@ std::vector<LossCause> find_loss_causes(const RetentionAndStorage& before,
 // Merges the results of two comparisons: of the reviewed ConfigMap `alone`, and of that ConfigMap
 // `together` with its neighbour, the ConfigMap that holds Tempo's other file.
 std::vector<LossCause> merge_single_and_both_file_causes(std::vector<LossCause> alone,
-                                                         const std::vector<LossCause>& together,
-                                                         NeighbourTrust trust) {
+                                                         const std::vector<LossCause>& together) {
   // First drop the causes that the neighbour's contents supersede.
   const auto subjects_together = affected_settings_and_tenants(together);
   std::erase_if(alone, [&](const LossCause& cause) {
     if (!cause.is_about_retention()) return false;
     // An uncertain loss of retention is decided by the comparison that saw both files.
     if (!cause.is_certain()) return true;
-    // An unguarded neighbour cannot prove the change harmless, because the webhook would not refuse
-    // a later edit of the neighbour that makes the loss real.
-    if (trust == NeighbourTrust::unguarded) return false;
     // If both files together show no loss from a shorter default, no tenant uses that default.
+    // A later edit of the neighbour that makes the loss real is refused in its own review.
     return is_default_retention_cut(cause) && !subjects_together.contains(cause.subject());
   });
 

@@ -107,19 +107,14 @@ struct LossCause {
                                                       const RetentionAndStorage& after,
                                                       std::string_view namespace_name = {});
 
-// Says whether a review can rely on the current contents of the neighbour, the ConfigMap with
-// Tempo's other file. It can if the neighbour is "guarded": the webhook will refuse any later edit
-// of that ConfigMap that loses traces.
-enum class NeighbourTrust : bool { unguarded, guarded };
-
 // Merges the losses found in the reviewed ConfigMap `alone` with those found in both of Tempo's
 // ConfigMaps `together`. Uncertain losses of retention in `alone` are dropped, because the
 // comparison of both ConfigMaps has the real answer.
 //
 // A cut of the default retention is dropped too if `together` shows that no tenant uses the
-// default. That requires `trust` to be `guarded`.
+// default.
 [[nodiscard]] std::vector<LossCause> merge_single_and_both_file_causes(
-    std::vector<LossCause> alone, const std::vector<LossCause>& together, NeighbourTrust trust);
+    std::vector<LossCause> alone, const std::vector<LossCause>& together);
 
 // Returns a possible loss for a setting whose old and new values are both unknown. `unknown` serves
 // as both values, supplies the reason for the uncertainty, and must outlive the cause.
@@ -133,7 +128,7 @@ enum class NeighbourTrust : bool { unguarded, guarded };
 [[nodiscard]] inline LossCause cause_for_oversized_files() {
   static const Setting unread{.missing = "the files are too large to compare"};
   LossCause cause = cause_for_unknown_setting(LossCause::Kind::unseen_overrides, unread);
-  cause.evidence = {Evidence::certain_if_strict};
+  cause.evidence = {Evidence::unverifiable};
   return cause;
 }
 

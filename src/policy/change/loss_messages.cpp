@@ -430,7 +430,8 @@ Diagnostic describe_retention_loss_in_secret(const LossCause& cause) {
       is_certain ? code::change_loses_traces : code::change_not_known, Position(),
       is_certain ? "a retention would fall; older traces would be deleted"
                  : "a retention may get shorter; traces may be lost: " + std::string(cause.missing),
-      "keep the old retention; its value is not shown, because it may be in a Secret");
+      "keep the old retention, which is not shown because it may be in a Secret; or confirm the "
+      "change with a suppression that has this code, and the retentions as oldValue and newValue");
   description.from_policy = true;
   return description;
 }

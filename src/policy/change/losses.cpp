@@ -338,7 +338,7 @@ void record_tenants_that_lose_traces(const CauseGroup& group, Loss& loss) {
     if (cause.kind != LossCause::Kind::retention) continue;
     loss.tenants.emplace_back(cause.tenant.empty() ? "*" : cause.tenant);
     if (!cause.tenant.empty() && !cause.hidden.tenant)
-      loss.finding.losing_tenants.emplace_back(cause.tenant);
+      loss.finding.loss.losing_tenants.emplace_back(cause.tenant);
   }
 }
 
@@ -359,7 +359,8 @@ Loss build_loss_finding_for_group(const CauseGroup& group, const Model& model,
                         .evidence = strictest_evidence_in_group(group, collector)},
             .handling = {.confirmation = group.confirmed_by}};
   loss.is_of_new_tenant = std::ranges::all_of(group.causes, &LossCause::is_of_new_tenant);
-  loss.finding.expired_confirmations = count_expired_confirmations(first_cause, model, context);
+  loss.finding.loss.expired_confirmations =
+      count_expired_confirmations(first_cause, model, context);
   set_loss_file_and_position(first_cause, loss);
   if (is_secret_retention) return loss;
   add_other_remedies_to_hint(group, context, loss.finding);

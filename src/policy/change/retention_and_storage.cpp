@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <string_view>
 #include <utility>
+#include "tempo_admission/base/container_directory.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/unknown_values.hpp"
@@ -42,23 +43,23 @@ constexpr auto backend_fields = std::to_array<BackendFields>({
      .endpoint = "storage.trace.azure.endpoint_suffix"},
 });
 
-// Returns the deepest mount that contains the path, or null if no mount does.
-const FileSystem* find_mount_containing(const Setting& path, const Setup& setup) {
-  const FileSystem* deepest_mount = nullptr;
-  for (const TempoContainer& container : setup.containers)
-    for (const FileSystem& mount : container.file_systems) {
-      const bool contains_path = (path.text + '/').starts_with(mount.path + '/');
-      if (contains_path &&
-          (deepest_mount == nullptr || mount.path.size() > deepest_mount->path.size()))
-        deepest_mount = &mount;
-    }
-  return deepest_mount;
+// Returns the deepest mount of any container that contains the path, or null if no mount does.
+const FileSystem* find_deepest_mount(const Setting& path, const Setup& setup) {
+  const auto depth = [](const FileSystem* mount) {
+    return mount == nullptr ? 0 : normalize_directory(mount->path).size();
+  };
+  const FileSystem* deepest = nullptr;
+  for (const TempoContainer& container : setup.containers) {
+    const FileSystem* mount = find_mount_containing(path.text, container);
+    if (deepest == nullptr || depth(mount) > depth(deepest)) deepest = mount;
+  }
+  return deepest;
 }
 
 // Records the volume that holds the path of the backend "local".
 void record_local_volume(const Setting& path, const Setup& setup, RetentionAndStorage& state) {
   if (setup.containers.empty()) state.volume.missing = "the volumes of Tempo are not known";
-  const FileSystem* mount = find_mount_containing(path, setup);
+  const FileSystem* mount = find_deepest_mount(path, setup);
   if (mount == nullptr) return;
   state.volume.text = mount->volume;
   // A StatefulSet's claim template creates one PersistentVolumeClaim per replica, and `claims`

@@ -36,6 +36,20 @@ bool has_overrides_api(const ConfigMapUnderRule& config_map, Side side) {
 
 }  // namespace
 
+RuleResult ConfigMapUnderRule::close() {
+  const Mode mode =
+      is_unlabelled ? findings.collector().mode_of(rule.mode, {Evidence::unlabelled}) : rule.mode;
+  return {.hit = {.rule = model.services.size() + rule_index(),
+                  .mode = mode,
+                  .is_unlabelled = is_unlabelled},
+          .weighed = std::move(findings).close(),
+          .changes = std::move(changes),
+          .lacks_changes = lacks_changes,
+          .verdict = verdict,
+          .tempo_version = has_versions ? std::optional(new_version.version) : std::nullopt,
+          .tempo_version_from = new_version.from};
+}
+
 // Tenants without a label are for the Tempo of their tempo.yaml. A doubt would quote its label.
 ChosenVersion ConfigMapUnderRule::version_of(const kube::Object& object,
                                              const TextRule& under) const {
@@ -62,8 +76,7 @@ void ConfigMapUnderRule::choose_versions() {
                            checks_only_changes() ? *later_rule : rule);
   const bool has_stored = was_selected || (is_unlabelled && request.old_object.present());
   stored_version = has_stored ? version_of(request.old_object, stored_rule()) : new_version;
-  decision.tempo_version = new_version.version;
-  decision.tempo_version_from = new_version.from;
+  has_versions = true;
   if (new_version.is_foreign) findings.withhold_edits();
   const auto& doubt = new_version.doubt;
   if (!doubt || !is_selected || checks_only_changes()) return;
@@ -117,8 +130,8 @@ void ConfigMapUnderRule::check_diff(FileDiff& diff) {
   BindingLimits limits(*this, rule.mode, readings.after.effort());
   check_changes(rule, diff, request, review.terms.asker, announced(),
                 std::bind_front(&BindingLimits::of, &limits), findings, readings.after.effort());
-  std::ranges::move(diff.changes, std::back_inserter(decision.changes));
-  decision.lacks_changes |= diff.lacks_changes || diff.unread != FileDiff::Unread::none;
+  std::ranges::move(diff.changes, std::back_inserter(changes));
+  lacks_changes |= diff.lacks_changes || diff.unread != FileDiff::Unread::none;
 }
 
 void ConfigMapUnderRule::check_way_of_leaving(

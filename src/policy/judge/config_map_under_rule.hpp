@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstddef>
 #include <optional>
 #include <set>
 #include <span>
@@ -13,6 +14,7 @@
 #include "policy/judge/files/readings.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
+#include "policy/verdict/rule_result.hpp"
 #include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/tempo/findings.hpp"
@@ -20,30 +22,6 @@
 namespace tempo_admission::policy {
 
 class FilesOfWrite;
-
-// The verdict on some files of an object.
-struct TempoVerdict {
-  bool has_files = false;
-  std::optional<bool> accepts = true;                      // would Tempo load them?
-  std::optional<bool> runs = true;                         // and run with them?
-  tempo::VersionSet loaded_by = tempo::VersionSet::all();  // if several versions may run
-  bool has_disputed_stop = false;  // another version would not be stopped by the same
-
-  void note_versions(const tempo::FileResult& file) {
-    loaded_by = loaded_by & file.loaded_by;
-    has_disputed_stop = has_disputed_stop || file.versions.has_disputed_stop;
-  }
-  void add(std::optional<bool> accepts_file, std::optional<bool> runs_with_file) {
-    has_files = true;
-    accepts = tempo::joint_answer(accepts, accepts_file);
-    runs = tempo::joint_answer(runs, runs_with_file);
-  }
-  void add(const TempoVerdict& other) {
-    if (other.has_files) add(other.accepts, other.runs);
-    loaded_by = loaded_by & other.loaded_by;
-    has_disputed_stop = has_disputed_stop || other.has_disputed_stop;
-  }
-};
 
 // References must outlive it.
 struct ConfigMapUnderRule {
@@ -69,8 +47,16 @@ struct ConfigMapUnderRule {
   // The mode, the code and the tenant of each violation of `retention`, even beyond the cap.
   std::set<std::tuple<Mode, std::string, std::string>> broken_retentions = {};
   TempoVerdict verdict = {};
-  Decision decision = {};  // the rule's part of it, which gets `findings` when they are closed
+  std::vector<TenantChange> changes = {};
+  bool lacks_changes = false;  // a file could not be compared
+  bool has_versions = false;   // choose_versions() has run
 
+  // The rule's position in `review.rules`.
+  [[nodiscard]] std::size_t rule_index() const {
+    return static_cast<std::size_t>(&rule - review.rules.data());
+  }
+  // Ends the rule's part of the review. No finding can be added afterwards.
+  [[nodiscard]] RuleResult close();
   [[nodiscard]] const TextRule& stored_rule() const {
     return earlier_rule != nullptr ? *earlier_rule : rule;
   }
@@ -139,7 +125,7 @@ struct ConfigMapUnderRule {
   void choose_versions();
   // For a request that changes a file of the rule: warns if it also lowers the label.
   void note_lowered();
-  // Checks the diff against the rule, and moves its changes to the decision.
+  // Checks the diff against the rule, and moves its changes to `changes`.
   void check_diff(FileDiff& diff);
   // See check_leaving().
   void check_way_of_leaving(const WayOfLeaving& way,

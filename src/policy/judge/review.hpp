@@ -50,12 +50,12 @@ struct Review : Question {
   return setup.likely_expand_env;
 }
 
-// A ConfigMap or a Secret: adds hits, findings, tenant changes and Tempo's verdict to the decision.
-// The same in both phases.
-void judge_config_map(const Review& review, Decision& decision);
+// A ConfigMap or a Secret: returns hits, findings, tenant changes and Tempo's verdict. The same in
+// both phases.
+[[nodiscard]] ReviewResult judge_config_map(const Review& review);
 
-// A Service: adds hits, findings, the patch and the patch that was not sent to the decision. Does
-// nothing for operations other than CREATE and UPDATE.
-void judge_service(const Review& review, Decision& decision);
+// A Service: returns hits, findings, the patch and the patch that was not sent. The result is empty
+// for operations other than CREATE and UPDATE.
+[[nodiscard]] ReviewResult judge_service(const Review& review);
 
 }  // namespace tempo_admission::policy

@@ -15,9 +15,7 @@ namespace tempo_admission::policy {
 struct WebhookForm {
   const char* name = nullptr;
   const char* resource = nullptr;
-  const char* condition = "";  // empty: none
-  bool may_fail_closed =
-      false;  // where the operator asks for it; with strictUpdates, any for ConfigMaps
+  const char* condition = "";      // empty: none
   bool needs_both_phases = false;  // objects are patched, and then judged as they are stored
   bool only_validates = false;     // it is left out of the mutating configuration
   // What the presets select by.
@@ -40,14 +38,12 @@ inline constexpr std::array<TextKind, 3> text_kinds{{
      .webhook = {.name = "overrides.tempo-admission.io",
                  .resource = "configmaps",
                  .condition = "has-overrides",
-                 .may_fail_closed = true,
                  .key = "overrides.yaml"},
      .check = check_overrides},
     {.section = "tenants",
      .webhook = {.name = "tenants.tempo-admission.io",
                  .resource = "configmaps",
                  .condition = "has-tenants",
-                 .may_fail_closed = true,
                  .key = "tenants.yaml",
                  .label = "tempo-admission.io/tenants",
                  .label_value = "true"},

@@ -2,7 +2,7 @@
 //
 //   mode: warn             # The "chart values" are the whole file.
 //   policy:                # The "policy values" are the entries below this key.
-//     preset: recommended
+//     preset: default
 //     lossMode: enforce
 //
 // This file builds the policy that the chart would render, so that the policy can be checked
@@ -45,7 +45,7 @@ const PolicyTree& hard_coded_chart_yaml(std::string_view key) {
   static const auto document =
       yaml::read(
           "head: {apiVersion: tempo-admission.io/v1alpha1, kind: Policy, extends: default}\n"
-          "refuseLosses: {lossMode: enforce, severity: {change/loses-traces: error}}\n"
+          "lossMode: enforce\n"
           "'true': true\n'false': false\n'off': 'off'\n")
           .value();
   static const PolicyTree tree = tree_of(document.root(), without_positions);
@@ -80,7 +80,7 @@ PolicyTree to_policy_tree_as_helm_reads_it(const yaml::Value& value, const yaml:
 }
 
 // Returns whether the value adds something to the policy. An absent, empty or false value adds
-// nothing. The exception is `strictUpdates: false`, which overrides a preset that turns it on.
+// nothing. The exception is `strictUpdates: false`, which gets a warning.
 bool has_content(const PolicyTree* value) {
   if (value == nullptr) return false;
   if (value->name() == "strictUpdates") return !is_left_empty(value->value);
@@ -144,12 +144,24 @@ void read_chart_mode(const yaml::Value& chart_values, PolicyOfValues& rendered) 
                    "write enforce, warn, audit or off", "mode"));
 }
 
-// Returns the boolean `readConfigMaps.enabled`, or nullopt if it is missing or has another type.
-std::optional<bool> find_read_config_maps_enabled(const yaml::Value& chart_values) {
-  const yaml::Value* section = find_member(chart_values, "readConfigMaps");
-  const yaml::Value* enabled = section == nullptr ? nullptr : find_member(*section, "enabled");
-  const bool* is_enabled = enabled == nullptr ? nullptr : std::get_if<bool>(&enabled->scalar);
-  return is_enabled == nullptr ? std::nullopt : std::optional(*is_enabled);
+// Returns nullopt if the value is missing or is not a boolean.
+std::optional<bool> find_boolean(const yaml::Value& root, std::initializer_list<const char*> path) {
+  const yaml::Value* value = find_at_path(root, path);
+  const bool* flag = value == nullptr ? nullptr : std::get_if<bool>(&value->scalar);
+  return flag == nullptr ? std::nullopt : std::optional(*flag);
+}
+
+// Returns whether the chart lets the webhook read ConfigMaps. It does so by default, but grants
+// nothing to the service account `default`, which other pods use too.
+bool lets_webhook_read_config_maps(const yaml::Value& chart_values) {
+  const yaml::Value* name = find_at_path(chart_values, {"serviceAccount", "name"});
+  const bool is_named =
+      name != nullptr && !is_left_empty(name->source) && !name->source.text().empty();
+  const bool has_own_account =
+      is_named ? name->source.text() != "default"
+               : find_boolean(chart_values, {"serviceAccount", "create"}).value_or(true);
+  return has_own_account &&
+         find_boolean(chart_values, {"readConfigMaps", "enabled"}).value_or(true);
 }
 
 // Returns which of the webhook's `namespaceSelector` and `objectSelector` are non-empty in the
@@ -169,20 +181,6 @@ std::vector<std::string> list_configured_selectors(const yaml::Value& chart_valu
 tl::unexpected<Diagnostic> bad_chart_value(const PolicyTree& value, const std::string& complaint) {
   return tl::unexpected(diagnostic(code::policy_bad_value, value.key.position(),
                                    "policy." + std::string(value.name()) + ' ' + complaint));
-}
-
-// Merges the settings into the policy, at every depth. Returns false if the policy already has a
-// different value for some setting.
-bool merge_settings_unless_conflicting(const PolicyTree& settings, PolicyTree& policy) {
-  for (const PolicyTree& setting : settings.children) {
-    PolicyTree* existing = policy.find(setting.name());
-    if (existing == nullptr)
-      policy.children.push_back(setting);
-    else if (existing->value.text() != setting.value.text() ||
-             !merge_settings_unless_conflicting(setting, *existing))
-      return false;
-  }
-  return true;
 }
 
 // Copies one policy value into the policy, or fails if the value cannot be used.
@@ -213,17 +211,16 @@ Result<void, Diagnostic> copy_helm_values_into_policy(const PolicyTree& policy_v
     if (is_one_of(value.name(), {"preset", "inline", "valuesSecret", "refuseLosses"})) continue;
     if (auto added = copy_helm_value_into_policy(value, policy); !added) return added;
   }
-  // `refuseLosses` is shorthand for `lossMode: enforce` plus `severity: {change/loses-traces:
-  // error}`.
-  if (const PolicyTree* value = policy_values.find("refuseLosses");
-      has_content(value) &&
-      !merge_settings_unless_conflicting(hard_coded_chart_yaml("refuseLosses"), policy))
+  // Stored values may have `refuseLosses`, which stands for `lossMode: enforce`.
+  const PolicyTree* refuse_losses = policy_values.find("refuseLosses");
+  if (!has_content(refuse_losses)) return {};
+  if (policy.find("lossMode") == nullptr)
+    policy.children.push_back(hard_coded_chart_yaml("lossMode"));
+  const PolicyTree* severities = policy.find("severity");
+  if (policy.text_of("lossMode") != "enforce" ||
+      (severities != nullptr && severities->text_of(code::change_loses_traces.code) == "warning"))
     return bad_chart_value(
-        *value, "contradicts the policy's lossMode or its severity of change/loses-traces");
-  if (policy_values.text_of("preset") == "recommended" &&
-      policy.text_of("extends") != "recommended")
-    return bad_chart_value(*policy_values.find("preset"),
-                           "is recommended, so policy.inline must have extends: recommended");
+        *refuse_losses, "contradicts the policy's lossMode or its severity of change/loses-traces");
   return {};
 }
 
@@ -278,7 +275,7 @@ Result<PolicyOfValues, Diagnostic> render_policy_from_values(const yaml::Value& 
   rendered->warnings = find_misplaced_policy_keys(chart_values);
   warn_of_values_refused_by_helm(*find_member(chart_values, "policy"), rendered->warnings);
   read_chart_mode(chart_values, *rendered);
-  rendered->chart.reads_config_maps = find_read_config_maps_enabled(chart_values);
+  rendered->chart.reads_config_maps = lets_webhook_read_config_maps(chart_values);
   rendered->chart.selectors = list_configured_selectors(chart_values);
   return rendered;
 }

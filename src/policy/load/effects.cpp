@@ -226,10 +226,6 @@ class PolicySummaryBuilder {
     return FindingCollector(model_, now_).is_error(info);
   }
 
-  [[nodiscard]] Mode max_mode_for_finding_severity(const FindingInfo& info) const {
-    return is_error(info) ? Mode::enforce : Mode::warn;
-  }
-
   // Adds one row for each effective mode, because `namespaceModes` and exemptions can lower `mode`
   // in some of the namespaces.
   void add_rows(const std::string& name, Mode mode, const Globs& namespaces, const Verbs& verbs,
@@ -337,10 +333,7 @@ class PolicySummaryBuilder {
     const auto checked_namespaces =
         coverage ? intersect_globs(coverage->namespaces, limit_namespaces) : std::nullopt;
     const Globs namespaces = checked_namespaces.value_or(limit_namespaces);
-    // Defaults that violate a limit only cause a warning, unless the policy raises that finding to
-    // an error. find_settings_that_weaken_refusal() ignores a finding's built-in severity, so the
-    // mode is lowered here.
-    const Mode ceiling = checked_namespaces ? max_mode_for_finding_severity(violation) : Mode::off;
+    const Mode ceiling = checked_namespaces ? Mode::enforce : Mode::off;
     const Weakening weakening = find_settings_that_weaken_refusal(
         {.finding = &violation, .what = "", .operations = write_operations},
         {.filter = &rule.filter, .namespaces = namespaces}, model_, now_);
@@ -420,11 +413,10 @@ class PolicySummaryBuilder {
                                                now_);
     };
     const Weakening loss_weakening = weakening_for(code::change_loses_traces);
-    const Mode ceiling = max_mode_for_finding_severity(code::change_loses_traces);
+    const Mode ceiling = is_error(code::change_loses_traces) ? Mode::enforce : Mode::warn;
     add_rows("losses", std::min({mode, ceiling, loss_weakening.ceiling}), coverage.namespaces,
              refusal_verbs,
-             std::string("an update that loses traces") +
-                 (model_.has_strict_updates ? ", or cannot be shown to be harmless" : "") +
+             "an update that loses traces, or cannot be shown to be harmless" +
                  coverage.describe_scope_for_summary() + loss_weakening.explanation);
     if (!is_error(code::change_not_known)) return;
     const Weakening unknown_weakening = weakening_for(code::change_not_known);

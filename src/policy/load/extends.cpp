@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -179,52 +178,53 @@ class PresetMerger {
   LoadReport& report_;
 };
 
-// Returns nullopt if the mapping has no valid mode under this key.
-std::optional<Mode> find_mode(const PolicyTree& mapping, std::string_view key = "mode") {
-  for (const Mode mode : {Mode::off, Mode::audit, Mode::warn, Mode::enforce})
-    if (mapping.text_of(key) == to_string(mode)) return mode;
-  return std::nullopt;
-}
-
 bool is_off(const PolicyTree& rule) {
-  return find_mode(rule) == Mode::off;
+  return rule.text_of("mode") == to_string(Mode::off);
 }
 
-// Lowers the preset's modes to at most the file's `mode`. A rule without a mode needs no change,
-// because it takes the file's `mode` anyway.
-void lower_preset_modes_to_file_mode(PolicyTree& preset, const PolicyTree& file) {
-  const auto ceiling = find_mode(file);
-  if (!ceiling) return;
-  if (find_mode(preset, "operatorMode") > ceiling)
-    preset.find("operatorMode")->value = file.find("mode")->value;
-  for (const auto name : rule_sections)
-    if (auto* const section = preset.find(name))
-      for (auto& rule : section->children)
-        if (find_mode(rule) > ceiling) rule.find("mode")->value = file.find("mode")->value;
+bool is_fallback_rule(const PolicyTree& rule) {
+  return rule.text_of("name") == fallback_service_rule;
+}
+
+// A stored policy may have a rule of its own that has the fallback rule's name by chance. The
+// selector shows that, and such a rule replaces the preset's instead of being merged into it.
+void drop_fallback_rule_if_replaced(PolicyTree& preset, const PolicyTree& file) {
+  const auto replaces_it = [](const PolicyTree& rule) {
+    return is_fallback_rule(rule) && has_selection_criteria(rule);
+  };
+  for (const PolicyTree& section : file.children)
+    if (is_one_of(section.name(), rule_sections) &&
+        std::ranges::any_of(section.children, replaces_it))
+      std::erase_if(preset.find("services")->children, is_fallback_rule);
+}
+
+// Keeps the fallback rule from displacing a value that the user's rules give. The first rule that
+// sets an annotation wins, and `commonAnnotations` come after all rules. So the rule moves to the
+// end, and leaves out the common annotations. If the file names the rule, it stays as it is.
+void let_fallback_rule_yield(PolicyTree& policy) {
+  std::vector<PolicyTree>& rules = policy.find("services")->children;
+  const auto fallback = std::ranges::find_if(rules, is_fallback_rule);
+  if (fallback == rules.end() || !comes_from_preset(*fallback)) return;
+  if (const PolicyTree* common = policy.find("commonAnnotations"))
+    std::erase_if(fallback->find("annotations")->children, [&](const PolicyTree& annotation) {
+      return common->find(annotation.name()) != nullptr;
+    });
+  std::rotate(fallback, fallback + 1, rules.end());
 }
 
 }  // namespace
 
 PolicyTree extend(PolicyTree preset, PolicyTree file, LoadReport& report) {
-  lower_preset_modes_to_file_mode(preset, file);
+  drop_fallback_rule_if_replaced(preset, file);
   // `apiVersion` and `kind` are not inherited: the file must set them itself.
   std::erase_if(preset.children, [&](const PolicyTree& entry) {
     return (entry.name() == "apiVersion" || entry.name() == "kind") && !file.find(entry.name());
   });
   file.children.erase(std::ranges::find(file.children, "extends", &PolicyTree::name));
   PresetMerger(report).merge(preset, std::move(file), /*parent=*/"", /*depth=*/0);
+  // Errors refer to rules by their index, so the order must not change if there are any.
+  if (report.errors.empty()) let_fallback_rule_yield(preset);
   return preset;
-}
-
-void choose_optional_rules(PolicyTree& preset, const PolicyTree& file) {
-  std::vector<PolicyTree>& rules = preset.find("services")->children;
-  if (const PolicyTree* file_rules = file.find("services"))
-    for (const PolicyTree& from_file : file_rules->children)
-      for (PolicyTree& rule : rules)
-        if (is_off(rule) && rule.text_of("name") == from_file.text_of("name") &&
-            !has_selection_criteria(from_file))
-          rule.children.erase(std::ranges::find(rule.children, "mode", &PolicyTree::name));
-  std::erase_if(rules, is_off);
 }
 
 std::vector<std::string> remove_rules_that_are_off(PolicyTree& policy) {

@@ -277,10 +277,20 @@ class Loader {
     for (const TextRule& rule : model_->texts) mode = std::max(mode, rule.mode);
     file_.read("retention", model_->retention, read_retention,
                InheritedMode{mode, inherited_.ceiling});
-    file_.read("strictUpdates", model_->has_strict_updates, read_bool);
+    accept_strict_updates();
     file_.read("ownersConfirm", model_->owners_confirm, read_bool);
     file_.read("lossMode", mode, read_mode);
     mode = under_ceiling(mode, inherited_.ceiling);
+  }
+
+  // Stored policies have this key, although updates are always strict.
+  void accept_strict_updates() {
+    bool is_strict = true;
+    file_.read("strictUpdates", is_strict, read_bool);
+    if (is_strict) return;
+    file_.find("strictUpdates")
+        ->warning(code::policy_no_effect, "strictUpdates has no effect: updates are always strict",
+                  "remove it; to relax a check, set lossMode or workloadMode to warn");
   }
 
   std::vector<Location> rule_locations(std::string_view key) {
@@ -374,7 +384,6 @@ Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOpti
   const auto document = yaml::read(text).value();
   LoadReport report;
   auto inherited = tree_of(document.root(), PolicyTree::From::preset);
-  choose_optional_rules(inherited, file);
   warn_of_weakened_preset(inherited, file, report);
   auto merged = extend(std::move(inherited), std::move(file), report);
   const auto load_merged = [&] {
@@ -388,10 +397,7 @@ Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOpti
   const std::vector<std::string> removed = remove_rules_that_are_off(merged);
   if (!removed.empty()) loaded = load_merged();
   if (!loaded) return loaded;
-  loaded->policy = edited(loaded->policy, [&](Model& model) {
-    model.extends_preset = true;
-    model.removed_rules = removed;
-  });
+  loaded->policy = edited(loaded->policy, [&](Model& model) { model.removed_rules = removed; });
   loaded->warnings = in_file_order(report.warnings, loaded->warnings);
   loaded->extends = name.text();
   return loaded;
@@ -433,8 +439,9 @@ bool judge_alike(std::string_view one, std::string_view other) {
   const auto text_of = [](std::string_view policy) {
     const auto document = yaml::read(policy, file_limits).value();
     PolicyTree tree = tree_of(document.root(), PolicyTree::From::file);
-    std::erase_if(tree.children,
-                  [](const PolicyTree& entry) { return entry.name() == "ownersConfirm"; });
+    std::erase_if(tree.children, [](const PolicyTree& entry) {
+      return is_one_of(entry.name(), {"ownersConfirm", "strictUpdates"});
+    });
     remove_rules_that_are_off(tree);
     return sorted_text(tree);
   };

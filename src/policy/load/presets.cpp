@@ -20,7 +20,8 @@ constexpr std::array<std::string_view, 3> built_in = {"default", "recommended",
 
 std::optional<std::string_view> preset(std::string_view name) {
   if (std::find(built_in.begin(), built_in.end(), name) == built_in.end()) return std::nullopt;
-  return embedded_text(std::string(name) + ".yaml");
+  // Stored policies know the default under a second name.
+  return embedded_text(name == "recommended" ? "default.yaml" : std::string(name) + ".yaml");
 }
 
 std::vector<std::string_view> preset_names() {

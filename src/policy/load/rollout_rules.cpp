@@ -20,9 +20,13 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the rule checks tempo.yaml in the ConfigMaps that are labelled as Tempo's.
+// Returns whether the rule checks the ConfigMaps that are labelled as Tempo's.
+bool checks_tempo_files(const TextRule& rule) {
+  return rule.mode != Mode::off && rule.filter.asks_for_tempo;
+}
+
 bool checks_tempo_config(const TextRule& rule) {
-  return rule.format == TextFormat::config && rule.mode != Mode::off && rule.filter.asks_for_tempo;
+  return rule.format == TextFormat::config && checks_tempo_files(rule);
 }
 
 // Returns a rule that checks the creations and updates of objects in this API group.
@@ -38,25 +42,27 @@ RolloutRule make_rollout_rule(std::string_view group, std::string name, Mode mod
 
 }  // namespace
 
-// By default, the rule for workloads has the policy's mode (`inherited.mode`), and the rule for the
-// operator at most warns. If no rule checks tempo.yaml, both default to off.
+// By default, both rules have the policy's mode (`inherited.mode`). The rule for workloads is off
+// unless a rule checks tempo.yaml. A resource of the operator also has tenants, so a rule for
+// either file is enough for it.
 void read_rollout_rules(const Section& file, const InheritedMode& inherited, Model& model) {
-  const Mode default_mode =
-      std::ranges::any_of(model.texts, checks_tempo_config) ? inherited.mode : Mode::off;
+  const auto mode_if_any_rule = [&](const auto& predicate) {
+    return std::ranges::any_of(model.texts, predicate) ? inherited.mode : Mode::off;
+  };
 
-  RolloutRule workloads = make_rollout_rule(workload_group, "workloads", default_mode);
+  RolloutRule workloads =
+      make_rollout_rule(workload_group, "workloads", mode_if_any_rule(checks_tempo_config));
   workloads.filter.selector.requirements = {kube::SelectorRequirement{
       .key = std::string(name_label), .op = kube::SelectorOperator::in, .values = {"tempo"}}};
   workloads.filter.asks_for_tempo = true;
   // A workload without that label still counts as Tempo's if one of the Helm charts in
   // `tempo_charts` created it. That list is copied from the rules for ConfigMaps (`model.texts`).
   for (const TextRule& rule : model.texts)
-    if (rule.mode != Mode::off && rule.filter.asks_for_tempo)
-      workloads.filter.tempo_charts = rule.filter.tempo_charts;
+    if (checks_tempo_files(rule)) workloads.filter.tempo_charts = rule.filter.tempo_charts;
   file.read("workloadMode", workloads.mode, read_mode);
 
   RolloutRule operator_resources =
-      make_rollout_rule(operator_group, "operator", under_ceiling(default_mode, Mode::warn));
+      make_rollout_rule(operator_group, "operator", mode_if_any_rule(checks_tempo_files));
   file.read("operatorMode", operator_resources.mode, read_mode);
 
   for (RolloutRule* rule : {&workloads, &operator_resources}) {

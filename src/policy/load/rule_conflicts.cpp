@@ -71,7 +71,9 @@ bool loses_to(const GivenValue& own, const GivenValue& earlier) {
                           : source_of(*own.annotation) != source_of(*earlier.annotation);
   if (!differ || !can_meet(*earlier.rule, *own.rule)) return false;
   // A fallback is meant to lose to the special case before it.
-  return own.rule->is_exact || (are_literal && !is_strictly_narrower(*earlier.rule, *own.rule));
+  const bool is_fallback =
+      own.rule->name == fallback_service_rule || is_strictly_narrower(*earlier.rule, *own.rule);
+  return own.rule->is_exact || (are_literal && !is_fallback);
 }
 
 // Inherited rules always come first, so no rule can be moved before one.

@@ -43,10 +43,6 @@ struct ProtectiveSetting {
 
 constexpr auto safeguards = std::to_array<ProtectiveSetting>({
     {.section = "",
-     .key = "strictUpdates",
-     .default_value = "",
-     .guards = "restarts, and updates that cannot be shown to be harmless"},
-    {.section = "",
      .key = "lossMode",
      .default_value = "enforce",
      .guards = "updates that lose traces"},
@@ -56,11 +52,11 @@ constexpr auto safeguards = std::to_array<ProtectiveSetting>({
      .guards = "workloads that would not start"},
     {.section = "",
      .key = "operatorMode",
-     .default_value = "warn",
+     .default_value = "enforce",
      .guards = "TempoStacks and TempoMonolithics"},
     {.section = "severity",
      .key = code::change_loses_traces.code,
-     .default_value = "",
+     .default_value = "error",
      .guards = "updates that lose traces"},
     {.section = "recognize",
      .key = "unlabelled",
@@ -190,11 +186,9 @@ class PresetComparison {
   // Warns of each setting in the file that lowers the inherited rule's mode or narrows its scope.
   void find_weakened_rule_settings(const PolicyTree& inherited, const PolicyTree& from_file) {
     const std::string file_name(checked_file_name(inherited));
-    const std::string_view inherited_mode =
-        inherited.find("mode") != nullptr ? inherited.text_of("mode") : preset_.text_of("mode");
     for (const PolicyTree& entry : from_file.children) {
       const bool is_lowered =
-          entry.name() == "mode" && is_weaker_than_preset_value(entry, inherited_mode);
+          entry.name() == "mode" && is_weaker_than_preset_value(entry, preset_.text_of("mode"));
       const std::string unchecked_scope =
           is_lowered ? "in all namespaces" : describe_unchecked_scope(entry, file_name);
       if (!unchecked_scope.empty())

@@ -72,8 +72,7 @@ struct IgnoredConfirmations {
 struct Model {
   // Of the file as it is written, without its layout. No value of `fromFile` goes into it.
   std::string digest;
-  bool extends_preset = false;
-  std::vector<std::string> removed_rules;  // the names of those to which it then gives `mode: off`
+  std::vector<std::string> removed_rules;  // inherited rules to which it gives `mode: off`
   TempoSettings tempo;
   Exemptions exempt;
   bool recognizes_unlabelled = false;  // ConfigMaps that are evidently Tempo's get warnings
@@ -83,9 +82,7 @@ struct Model {
   std::map<std::string, Severity, std::less<>> severities;  // by finding code
   std::vector<Suppression> suppressions;
   Mode loss_mode = Mode::audit;  // of the findings about lost traces, under the ceiling
-  // A write is decided by the state that it leaves, although the next write may repair that.
-  bool has_strict_updates = false;
-  bool owners_confirm = false;  // a ConfigMap in the namespace may confirm a loss there
+  bool owners_confirm = false;   // a ConfigMap in the namespace may confirm a loss there
   IgnoredConfirmations ignored_confirmations;
   std::vector<Limit> retention;
   std::vector<AnnotationRule> common_annotations;  // of every Service rule, after its own
@@ -99,6 +96,10 @@ struct Model {
 
 // The preset `default`, which has all built-in rules.
 [[nodiscard]] const Model& built_in_model();
+
+// The built-in rule for Services that are written by hand. Users' own rules often select the same
+// Services, and take precedence.
+inline constexpr std::string_view fallback_service_rule = "http-port-metrics";
 
 // Copies the model for each ceiling, so the rest of it must be complete.
 void set_namespace_modes(std::vector<NamespaceMode> entries, Model& model);

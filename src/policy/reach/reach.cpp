@@ -111,6 +111,23 @@ struct RuleMatchesOfObject {
   std::map<const TextRule*, RuleMismatch> misses = {};
 };
 
+// The names of one object that a limit's explanation may keep.
+struct NamesOfObject {
+  SharedNames namespace_name;
+  std::map<const TextRule*, SharedNames> tenants = {};
+};
+
+// Rules normally find the same tenants in an object, and then share one list.
+NamesOfObject share_names_of_object(const RuleMatchesOfObject& holder) {
+  NamesOfObject names{share_names({std::string(holder.namespace_name)})};
+  const auto all = holder.tenants.find(any_rule);
+  const SharedNames all_tenants =
+      share_names(all == holder.tenants.end() ? TenantNames() : all->second);
+  for (const auto& [rule, tenants] : holder.tenants)
+    names.tenants[rule] = tenants == *all_tenants ? all_tenants : share_names(tenants);
+  return names;
+}
+
 // Returns whether the policy limit that `tally` counts applies to the defaults in the object's
 // tempo.yaml. That includes a retention limit for specific tenants, because a tenant without an
 // entry in the overrides file inherits the default retention.
@@ -123,7 +140,7 @@ bool limit_applies_to_defaults(const RuleMatchesOfObject& holder, const RuleMatc
 }
 
 RuleMismatch describe_tenant_mismatch(const RuleMatchesOfObject& holder, const Limit& limit,
-                                      const TenantNames& tenant_names) {
+                                      const SharedNames& tenant_names) {
   if (!holder.has_unreadable_tenants)
     return describe_name_mismatch(TestedCondition::tenant, "tenant", limit.tenants, tenant_names);
   return {TestedCondition::readable_file, "finds no tenant, because the overrides file in " +
@@ -131,23 +148,24 @@ RuleMismatch describe_tenant_mismatch(const RuleMatchesOfObject& holder, const L
                                               std::string(holder.name) + " is unreadable"};
 }
 
-void add_object_to_match_tally(const RuleMatchesOfObject& holder, RuleMatchTally& tally) {
-  const auto selected = holder.tenants.find(tally.rule);
+void add_object_to_match_tally(const RuleMatchesOfObject& holder, const NamesOfObject& names,
+                               RuleMatchTally& tally) {
+  const auto selected = names.tenants.find(tally.rule);
   const bool limits_defaults = limit_applies_to_defaults(holder, tally);
   if (const auto miss = holder.misses.find(tally.rule); miss != holder.misses.end())
     keep_closest_mismatch(miss->second, tally.closest_miss);
-  if (selected == holder.tenants.end() && !limits_defaults) return;
+  if (selected == names.tenants.end() && !limits_defaults) return;
   static const Limit unrestricted_scope{};
   const Limit& scope = tally.limit != nullptr ? *tally.limit : unrestricted_scope;
   if (!scope.namespaces.empty() && !matches_any(scope.namespaces, holder.namespace_name))
     return keep_closest_mismatch(
         describe_name_mismatch(TestedCondition::namespace_of_limit, "namespace", scope.namespaces,
-                               {std::string(holder.namespace_name)}),
+                               names.namespace_name),
         tally.closest_miss);
   if (limits_defaults) ++tally.reach.defaults;
-  if (selected == holder.tenants.end()) return;
+  if (selected == names.tenants.end()) return;
   const auto tenant_count = std::ranges::count_if(
-      selected->second, [&](const std::string& name) { return is_under_limit(name, scope); });
+      *selected->second, [&](const std::string& name) { return is_under_limit(name, scope); });
   if (tenant_count == 0 && !scope.tenants.empty())
     return keep_closest_mismatch(describe_tenant_mismatch(holder, scope, selected->second),
                                  tally.closest_miss);
@@ -216,7 +234,7 @@ class RuleMatchCounter {
     for (const std::size_t index :
          find_rules_for_planned_object(model_, TextFormat::overrides, {}, file.namespace_name))
       holder.rules_limiting_defaults.insert(&model_.texts[index]);
-    for (RuleMatchTally& tally : file_tallies_) add_object_to_match_tally(holder, tally);
+    add_to_file_tallies(holder);
   }
 
   [[nodiscard]] std::vector<Reach> rows() const {
@@ -229,6 +247,14 @@ class RuleMatchCounter {
   }
 
  private:
+  void add_to_file_tallies(const RuleMatchesOfObject& holder) {
+    const NamesOfObject names = share_names_of_object(holder);
+    for (RuleMatchTally& tally : file_tallies_) {
+      add_object_to_match_tally(holder, names, tally);
+      if (tally.reach.tenants > 0) tally.closest_miss.reset();  // A match needs no explanation.
+    }
+  }
+
   // Adds a counter for each active limit of the policy. If a setting has moved between Tempo
   // versions, its limit is stored once for each path. Those copies have the same position in the
   // policy file, and share one counter.
@@ -280,7 +306,7 @@ class RuleMatchCounter {
       else
         add_files(rule, request.object, holder);
     }
-    for (RuleMatchTally& tally : file_tallies_) add_object_to_match_tally(holder, tally);
+    add_to_file_tallies(holder);
   }
 
   void add_files(const TextRule& rule, const kube::Object& config_map,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -48,7 +49,8 @@ RuleMismatch describe_label_mismatch(const ObjectFilter& filter,
       .matched_label_count = static_cast<std::size_t>(unmet - filter.selector.requirements.data())};
   if (unmet->op != kube::SelectorOperator::in) return miss;
   miss.expected_names = unmet->values;
-  if (const auto value = labels.find(unmet->key)) miss.actual_names.emplace(*value);
+  if (const auto value = labels.find(unmet->key))
+    miss.actual_names = {share_names({std::string(*value)})};
   return miss;
 }
 
@@ -63,10 +65,10 @@ std::optional<RuleMismatch> explain_filter_mismatch(const ObjectFilter& filter,
       return describe_label_mismatch(filter, request);
     case Mismatch::namespace_name:
       return describe_name_mismatch(TestedCondition::namespace_name, "namespace", filter.namespaces,
-                                    {std::string(request.namespace_name)});
+                                    share_names({std::string(request.namespace_name)}));
     case Mismatch::name:
       return describe_name_mismatch(TestedCondition::name, "name", filter.names,
-                                    {std::string(request.object.name())});
+                                    share_names({std::string(request.object.name())}));
     case Mismatch::skipped:
       return RuleMismatch{TestedCondition::skipped_label, "skips what it selects (skipWhenLabel)"};
   }
@@ -82,17 +84,25 @@ std::optional<RuleMismatch> explain_spec_mismatch(const ServiceRule& rule,
   for (const UnmetSpecCondition& unmet : unmet_conditions)
     if (unmet.kind != UnmetSpecCondition::Kind::ports)
       return RuleMismatch{TestedCondition::content, unmet.description};
-  RuleMismatch miss{TestedCondition::content, unmet_conditions.front().description,
-                    rule.ports.names};
-  for (const kube::ServicePort& port : service.service_ports())
-    miss.actual_names.emplace(port.name);
-  return miss;
+  std::set<std::string> ports;
+  for (const kube::ServicePort& port : service.service_ports()) ports.emplace(port.name);
+  return RuleMismatch{TestedCondition::content,
+                      unmet_conditions.front().description,
+                      rule.ports.names,
+                      {share_names(std::move(ports))}};
 }
 
 }  // namespace
 
+SharedNames share_names(std::set<std::string> names) {
+  return std::make_shared<const std::set<std::string>>(std::move(names));
+}
+
 std::optional<std::string_view> RuleMismatch::find_similar_name() const {
-  const std::vector<std::string_view> names(actual_names.begin(), actual_names.end());
+  std::set<std::string_view> sorted;
+  for (const SharedNames& of_object : actual_names)
+    sorted.insert(of_object->begin(), of_object->end());
+  const std::vector<std::string_view> names(sorted.begin(), sorted.end());
   for (const std::string& name : expected_names)
     if (const auto suggestion = guess_intended_name(name, names); suggestion && suggestion != name)
       return suggestion;
@@ -105,13 +115,12 @@ std::string RuleMismatch::format_message() const {
 }
 
 RuleMismatch describe_name_mismatch(TestedCondition condition, const std::string& noun,
-                                    const Globs& expected_names,
-                                    std::set<std::string> actual_names) {
+                                    const Globs& expected_names, SharedNames actual_names) {
   return {.condition = condition,
           .explanation = "is only for the " + noun + (expected_names.size() == 1 ? " " : "s ") +
                          first_few(expected_names, max_listed_names),
           .expected_names = expected_names,
-          .actual_names = std::move(actual_names)};
+          .actual_names = {std::move(actual_names)}};
 }
 
 std::optional<RuleMismatch> explain_rule_mismatch(const ServiceRule& rule,
@@ -130,7 +139,8 @@ std::optional<RuleMismatch> explain_rule_mismatch(const TextRule& rule,
     return std::nullopt;
   std::set<std::string> keys;
   for (const auto& [key, value] : request.object.data().entries()) keys.emplace(key);
-  return describe_name_mismatch(TestedCondition::content, "key", rule.keys, std::move(keys));
+  return describe_name_mismatch(TestedCondition::content, "key", rule.keys,
+                                share_names(std::move(keys)));
 }
 
 void keep_closest_mismatch(const RuleMismatch& miss, std::optional<RuleMismatch>& closest) {
@@ -138,7 +148,8 @@ void keep_closest_mismatch(const RuleMismatch& miss, std::optional<RuleMismatch>
                       std::tie(closest->condition, closest->matched_label_count))
     closest = miss;
   else if (miss.condition == closest->condition && miss.expected_names == closest->expected_names)
-    closest->actual_names.insert(miss.actual_names.begin(), miss.actual_names.end());
+    closest->actual_names.insert(closest->actual_names.end(), miss.actual_names.begin(),
+                                 miss.actual_names.end());
 }
 
 }  // namespace tempo_admission::policy

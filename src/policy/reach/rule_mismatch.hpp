@@ -4,10 +4,12 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
@@ -31,12 +33,18 @@ enum class TestedCondition : std::uint8_t {
   readable_file  // The tenant may be in a file that could not be read.
 };
 
+// The names that one object has. They are shared, because an object with thousands of tenants can
+// miss hundreds of limits.
+using SharedNames = std::shared_ptr<const std::set<std::string>>;
+
+[[nodiscard]] SharedNames share_names(std::set<std::string> names);
+
 struct RuleMismatch {
   TestedCondition condition = TestedCondition::chart;
   // A phrase to follow the rule's name, such as "is only for the namespace tracing".
   std::string explanation;
   Globs expected_names = {};
-  std::set<std::string> actual_names = {};  // The names that the objects have instead.
+  std::vector<SharedNames> actual_names = {};  // The names that the objects have instead.
   // How many of the selector's requirements matched before the one that failed.
   std::size_t matched_label_count = 0;
 
@@ -51,7 +59,7 @@ struct RuleMismatch {
 [[nodiscard]] RuleMismatch describe_name_mismatch(TestedCondition condition,
                                                   const std::string& noun,
                                                   const Globs& expected_names,
-                                                  std::set<std::string> actual_names);
+                                                  SharedNames actual_names);
 
 // Both overloads explain why the rule does not select the request's object, or return nullopt if it
 // does.

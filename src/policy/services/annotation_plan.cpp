@@ -99,14 +99,20 @@ bool AnnotationPlan::should_restore_removed_annotation(const DesiredAnnotation& 
   const bool was_set_by_client =
       kube::author_of_annotation(write_.stored(), desired.annotation->key) == kube::Author::client;
   if (!was_set_by_client) return true;
-  // A client, such as Helm, may remove its own value, unless the rule requires exactly that value.
-  return desired.rule->makes_demands() && stored == desired_value;
+  // A client, such as Helm, may remove its own value. The exception is the rule's value, if the
+  // rule insists on it or if a load balancer could become public without it.
+  return stored == desired_value &&
+         (desired.rule->makes_demands() || write_.configures_existing_load_balancer(desired));
 }
 
 // Plans an annotation that the Service in the request lacks.
 void AnnotationPlan::plan_missing_annotation(const DesiredAnnotation& desired,
                                              std::string desired_value) {
   const auto stored = write_.stored().annotations().find(desired.annotation->key);
+  // A new setting can make the provider replace the load balancer, so it is only reported.
+  if (!stored && write_.configures_existing_load_balancer(desired))
+    return deviations_.push_back(
+        {.desired = desired, .value = std::nullopt, .desired_value = std::move(desired_value)});
   const bool is_put_back =
       stored && should_restore_removed_annotation(desired, *stored, desired_value);
   if (is_put_back && *stored != desired_value) {
@@ -270,7 +276,7 @@ std::optional<std::string> AnnotationPlan::build_tracking_annotation_if_changed(
 
 // Moves the additions into the decision as two patches. The patch of the enforced rules is sent.
 // The patch of the other rules is held back and only shown, so its values are redacted.
-void AnnotationPlan::move_patches_into(Decision& decision) && {
+void AnnotationPlan::move_patches_into(ReviewResult& result) && {
   const kube::StringMap present = write_.service().annotations();
   AnnotationPatch enforced_patch(present);
   AnnotationPatch unenforced_patch(present);
@@ -282,7 +288,7 @@ void AnnotationPlan::move_patches_into(Decision& decision) && {
   }
   for (AnnotationAddition& addition : additions_) {
     const DesiredAnnotation& desired = addition.desired;
-    decision.rules[desired.rule_index].would_patch = true;
+    result.rules[desired.rule_index].would_patch = true;
     AnnotationPatch& patch = desired.is_enforced() ? enforced_patch : unenforced_patch;
     auto value =
         desired.is_enforced() ? std::move(addition.value) : redacted_value(desired, addition.value);
@@ -291,8 +297,8 @@ void AnnotationPlan::move_patches_into(Decision& decision) && {
     else
       patch.add(desired.annotation->key, std::move(value));
   }
-  decision.patch = std::move(enforced_patch).operations();
-  decision.would_patch = std::move(unenforced_patch).operations();
+  result.patch = std::move(enforced_patch).operations();
+  result.would_patch = std::move(unenforced_patch).operations();
 }
 
 }  // namespace tempo_admission::policy

@@ -65,7 +65,7 @@ class AnnotationPlan {
 
   // Sets `decision.patch` to the additions of the enforced rules, and `decision.would_patch` to the
   // additions of the other rules.
-  void move_patches_into(Decision& decision) &&;
+  void move_patches_into(ReviewResult& result) &&;
 
  private:
   void plan_annotation(const DesiredAnnotation& desired);

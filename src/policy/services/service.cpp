@@ -44,16 +44,16 @@ Finding as_error(Finding finding) {
 // Reports a Service whose labels or annotations cannot be read, so that no rule can check it. Only
 // a client that sends untyped JSON can cause this.
 void report_malformed_metadata(const Review& review, const ServiceRule& rule, std::string message,
-                               Decision& decision) {
+                               ReviewResult& result) {
   Finding finding = make_annotation_finding(rule, code::service_malformed_metadata, /*key=*/{},
                                             std::move(message), "nothing was changed");
   finding.what.path = "metadata";
-  review.collector().add(std::move(finding), decision);
+  review.collector().add(std::move(finding), result);
 }
 
 // Reports a Service whose labels cannot be read, and returns true in that case. Without labels it
 // is unknown which rules select the Service, so the finding is attributed to the strictest rule.
-bool report_unreadable_labels(const Review& review, Decision& decision) {
+bool report_unreadable_labels(const Review& review, ReviewResult& result) {
   const kube::Object& service = review.request.object;
   const bool has_bad_labels = service.labels().state() == kube::StringMap::State::malformed;
   if (service.has_metadata() && !has_bad_labels) return false;
@@ -62,7 +62,7 @@ bool report_unreadable_labels(const Review& review, Decision& decision) {
     report_malformed_metadata(
         review, *rule,
         has_bad_labels ? "metadata.labels is not a map of strings" : "the Service has no metadata",
-        decision);
+        result);
   return true;
 }
 
@@ -82,10 +82,10 @@ bool scrapes_memberlist(std::string_view scrape, std::string_view port,
 // account. The constructor's arguments must outlive the object.
 class ServiceAnnotationChecker {
  public:
-  ServiceAnnotationChecker(ServiceWrite& write, const AnnotationPlan& plan, Decision& decision)
+  ServiceAnnotationChecker(ServiceWrite& write, const AnnotationPlan& plan, ReviewResult& result)
       : write_(write),
         plan_(plan),
-        decision_(decision),
+        result_(result),
         lint_problems_(lint_annotations(
             write.service(),
             write.is_read_only_check_of_existing_service() ? write.service() : write.stored())) {}
@@ -132,7 +132,7 @@ class ServiceAnnotationChecker {
 
   void add_finding(Finding finding, EvidenceSet evidence = {}) {
     finding.evidence.add(evidence);
-    write_.review().collector().add(std::move(finding), decision_);
+    write_.review().collector().add(std::move(finding), result_);
   }
 
   // Reports a wrong or missing annotation, flagged as pre-existing if the stored Service had the
@@ -195,7 +195,11 @@ class ServiceAnnotationChecker {
     // Another mutating webhook may still add the key, so the finding waits for validation.
     if (!is_validating()) return;
     Finding finding = make_cannot_add_annotation_finding(write_, desired);
-    add_finding(desired.rule->required ? as_error(std::move(finding)) : std::move(finding));
+    // No update will repair a stored load balancer, so a scan reports it for `exact` rules too.
+    const bool is_error =
+        desired.rule->required || (write_.is_read_only_check_of_existing_service() &&
+                                   write_.configures_existing_load_balancer(desired));
+    add_finding(is_error ? as_error(std::move(finding)) : std::move(finding));
   }
 
   void refuse_required_annotation_not_patched_in(const DesiredAnnotation& desired) {
@@ -239,17 +243,22 @@ class ServiceAnnotationChecker {
     return !is_unreadable && !is_user_correction_of_guessed_port(deviation);
   }
 
+  void report_absent_annotation(const AnnotationDeviation& deviation) {
+    Finding finding = deviation.template_failed()
+                          ? make_unresolved_template_finding(write_, deviation)
+                          : make_cannot_add_annotation_finding(write_, deviation.desired);
+    report_wrong_or_missing_annotation(std::move(finding), deviation.desired, std::nullopt);
+  }
+
   // Warns that an annotation will still differ from the rule's value after the patch. One cause is
   // that the rule's template cannot be filled in, for example because the Service lacks a label.
   void report_value_differing_from_rule(const AnnotationDeviation& deviation) {
     const DesiredAnnotation& desired = deviation.desired;
     const std::optional<std::string_view>& value = deviation.value;
     if (!value) {
-      // The annotation is absent because its template has failed. That matters only if the rule may
-      // add annotations in this operation.
-      if (desired.may_add)
-        report_wrong_or_missing_annotation(make_unresolved_template_finding(write_, deviation),
-                                           desired, value);
+      // The annotation is absent because its template has failed, or because it would reconfigure a
+      // load balancer. That matters only if the rule may add annotations in this operation.
+      if (desired.may_add) report_absent_annotation(deviation);
       return;
     }
     // For a rule with `exact`, this wrong value was already in the stored Service. The write is not
@@ -361,32 +370,36 @@ class ServiceAnnotationChecker {
 
   ServiceWrite& write_;
   const AnnotationPlan& plan_;
-  Decision& decision_;
+  ReviewResult& result_;
   std::vector<AnnotationFault> lint_problems_;
   std::vector<const AnnotationRule*> without_default_warning_;
 };
 
 }  // namespace
 
-// Adds to the decision the rules that select the Service, their findings and their patch.
-void judge_service(const Review& review, Decision& decision) {
+ReviewResult judge_service(const Review& review) {
+  ReviewResult result;
   const kube::AdmissionRequest& request = review.request;
   const bool is_write =
       request.operation == kube::Operation::create || request.operation == kube::Operation::update;
-  if (!is_write || !request.object.present() || report_unreadable_labels(review, decision)) return;
+  if (!is_write || !request.object.present() || report_unreadable_labels(review, result))
+    return result;
   ServiceWrite write(review);
   const std::vector<const ServiceRule*>& rules = write.desired_annotations().selecting_rules();
-  warn_of_unscraped_port(review, write.desired_annotations(), decision);
-  if (rules.empty()) return;
+  warn_of_unscraped_port(review, write.desired_annotations(), result);
+  if (rules.empty()) return result;
   for (const ServiceRule* rule : rules)
-    decision.rules.push_back({.rule = static_cast<std::size_t>(rule - review.model.services.data()),
-                              .mode = rule->mode});
-  if (request.object.annotations().state() == kube::StringMap::State::malformed)
-    return report_malformed_metadata(review, *rules.front(),
-                                     "metadata.annotations is not a map of strings", decision);
+    result.rules.push_back({.rule = static_cast<std::size_t>(rule - review.model.services.data()),
+                            .mode = rule->mode});
+  if (request.object.annotations().state() == kube::StringMap::State::malformed) {
+    report_malformed_metadata(review, *rules.front(),
+                              "metadata.annotations is not a map of strings", result);
+    return result;
+  }
   AnnotationPlan plan(write);
-  ServiceAnnotationChecker(write, plan, decision).judge();
-  if (review.phase == kube::Phase::mutate) std::move(plan).move_patches_into(decision);
+  ServiceAnnotationChecker(write, plan, result).judge();
+  if (review.phase == kube::Phase::mutate) std::move(plan).move_patches_into(result);
+  return result;
 }
 
 }  // namespace tempo_admission::policy

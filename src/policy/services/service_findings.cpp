@@ -57,6 +57,21 @@ bool webhook_adds_annotation_on_update(const DesiredAnnotation& desired) {
   return desired.is_enforced() && covers(desired.rule->filter, kube::Operation::update);
 }
 
+// Returns whether the webhook writes the desired value if an update removes the annotation. On a
+// live load balancer, it puts the stored value back.
+bool webhook_fills_in_removed_annotation(const ServiceWrite& write,
+                                         const DesiredAnnotation& desired) {
+  return webhook_adds_annotation_on_update(desired) && !write.is_existing_load_balancer();
+}
+
+// Returns whether a new value could make the cloud provider replace or expose a load balancer. The
+// settings of an unknown provider are recognized by their rule, which does not cover updates.
+bool may_reconfigure_load_balancer(const ServiceWrite& write, const DesiredAnnotation& desired) {
+  return write.configures_existing_load_balancer(desired) ||
+         (write.is_existing_load_balancer() &&
+          !covers(desired.rule->filter, kube::Operation::update));
+}
+
 // Returns the kubectl command that gives the annotation its desired value. Where possible, the
 // command only removes the annotation, and the webhook adds the right value in the same request.
 ShellCommand annotation_repair_command(const ServiceWrite& write, const DesiredAnnotation& desired,
@@ -65,7 +80,7 @@ ShellCommand annotation_repair_command(const ServiceWrite& write, const DesiredA
   const std::string& key = desired.annotation->key;
   const ShellCommand annotate = write.review().terms.kubectl.with(
       {"annotate", "service", request.name, "-n", request.namespace_name});
-  if (webhook_adds_annotation_on_update(desired)) return annotate.with({key + '-'});
+  if (webhook_fills_in_removed_annotation(write, desired)) return annotate.with({key + '-'});
   return annotate.with({"--overwrite", key + '=' + desired_value});
 }
 
@@ -73,12 +88,11 @@ ShellCommand annotation_repair_command(const ServiceWrite& write, const DesiredA
 Finding with_repair_hint(Finding finding, const ServiceWrite& write,
                          const DesiredAnnotation& desired, const std::string& desired_value) {
   std::string& hint = finding.what.hint;
-  // A cloud provider may replace or expose an existing load balancer whose annotations change.
-  if (write.is_existing_load_balancer()) {
-    hint = "the webhook changes no value of a live load balancer; write it in the Service";
+  if (may_reconfigure_load_balancer(write, desired)) {
+    hint = "change it in the Service yourself; that may replace the live load balancer";
     return finding;
   }
-  const bool webhook_adds_value = webhook_adds_annotation_on_update(desired);
+  const bool webhook_adds_value = webhook_fills_in_removed_annotation(write, desired);
   const bool command_would_show_secret = !webhook_adds_value && has_value_from_file(desired);
   const bool has_name = !write.review().request.name.empty();
   if (!has_name || command_would_show_secret) {
@@ -135,6 +149,19 @@ Finding make_value_differs_from_rule_finding(const ServiceWrite& write,
       desired);
 }
 
+// Returns the finding that an existing load balancer lacks a setting, which the webhook never adds.
+Finding make_load_balancer_setting_finding(const ServiceWrite& write,
+                                           const DesiredAnnotation& desired,
+                                           std::string_view value) {
+  return with_rule_reason(
+      make_desired_annotation_finding(desired, code::service_missing_annotation,
+                                      format_message_prefix(write, desired) +
+                                          " is missing and is not added to a live load balancer",
+                                      "set it to " + format_redacted_value(desired, value) +
+                                          " yourself; that may replace the load balancer"),
+      desired);
+}
+
 }  // namespace
 
 Finding make_annotation_finding(const ServiceRule& rule, const FindingInfo& info,
@@ -159,7 +186,13 @@ Finding make_different_value_finding(ServiceWrite& write, const AnnotationDeviat
     finding.what.hint = advice_for_shared_annotations;
     return finding;
   }
-  return with_repair_hint(std::move(finding), write, deviation.desired, *deviation.desired_value);
+  const DesiredAnnotation& desired = deviation.desired;
+  if (write.is_existing_load_balancer() &&
+      write.author_of(desired.annotation->key) == kube::Author::webhook)
+    finding.what.message = format_message_prefix(write, desired) +
+                           " keeps its old value on a live load balancer, instead of " +
+                           format_redacted_value(desired, *deviation.desired_value);
+  return with_repair_hint(std::move(finding), write, desired, *deviation.desired_value);
 }
 
 Finding make_refused_value_finding(ServiceWrite& write, const AnnotationDeviation& deviation) {
@@ -203,7 +236,7 @@ Finding make_unpatched_annotation_finding(ServiceWrite& write, const AnnotationA
     finding.evidence = evidence;
     // The webhook replaces the stale value in the next update only if the rule applies to UPDATE.
     if (covers(desired.rule->filter, kube::Operation::update))
-      finding.update = key + "=" + redacted_value(desired, addition.value);
+      finding.annotation.update = key + "=" + redacted_value(desired, addition.value);
     if (!write.is_read_only_check_of_existing_service() ||
         !webhook_adds_annotation_on_update(desired))
       return with_repair_hint(std::move(finding), write, desired, addition.value);
@@ -217,12 +250,14 @@ Finding make_unpatched_annotation_finding(ServiceWrite& write, const AnnotationA
                            desired, info, "annotation " + key + ": " + quoted_value + complaint),
                        desired);
   finding.evidence = evidence;
-  finding.missing = key + "=" + redacted_value(desired, addition.value);
+  finding.annotation.missing = key + "=" + redacted_value(desired, addition.value);
   return finding;
 }
 
 Finding make_cannot_add_annotation_finding(ServiceWrite& write, const DesiredAnnotation& desired) {
   const auto desired_value = write.desired_annotations().value_of(desired);
+  if (desired_value.has_value() && write.configures_existing_load_balancer(desired))
+    return make_load_balancer_setting_finding(write, desired, *desired_value);
   const std::string complaint =
       desired_value.has_value()
           ? " is missing and is not added in this write; set it to " +

@@ -8,6 +8,7 @@
 #include "policy/model/service_rule.hpp"
 #include "policy/services/added_annotations.hpp"
 #include "policy/services/desired_annotations.hpp"
+#include "policy/services/load_balancer_keys.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
@@ -36,6 +37,10 @@ bool ServiceWrite::is_existing_load_balancer() const {
          (is_read_only_check_of_existing_service() || !becomes_load_balancer(review_.request));
 }
 
+bool ServiceWrite::configures_existing_load_balancer(const DesiredAnnotation& desired) const {
+  return is_load_balancer_key(desired.annotation->key) && is_existing_load_balancer();
+}
+
 // Returns the parsed annotation tempo-admission.io/added, in which the webhook lists its own
 // values. Falls back to the stored Service's copy, because an update may strip all annotations.
 AddedAnnotations ServiceWrite::record() const {
@@ -44,7 +49,9 @@ AddedAnnotations ServiceWrite::record() const {
       record_in_request.value_or(stored().annotations().find(added_annotation).value_or("")));
 }
 
-// A client is the author if it owns the key in the stored or in the new Service.
+// A client is the author if it owns the key in the stored or in the new Service. With Helm 3, a
+// user may add an annotation to the chart that the webhook has already added with the same value.
+// The annotation then still counts as the webhook's until the next helm upgrade.
 kube::Author ServiceWrite::author_of(std::string_view key) const {
   const auto stored_author = kube::author_of_annotation(stored(), key);
   return stored_author == kube::Author::client ? stored_author

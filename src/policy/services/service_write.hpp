@@ -39,6 +39,8 @@ class ServiceWrite {
   // Returns whether the Service has a load balancer already. A cloud provider may replace or expose
   // a load balancer whose annotations change.
   [[nodiscard]] bool is_existing_load_balancer() const;
+  // Returns whether the annotation is a setting of a load balancer that already exists.
+  [[nodiscard]] bool configures_existing_load_balancer(const DesiredAnnotation& desired) const;
 
   // Returns the parsed annotation tempo-admission.io/added, which lists the webhook's own values.
   [[nodiscard]] AddedAnnotations record() const;

@@ -1,7 +1,6 @@
 #include "policy/services/unscraped_port.hpp"
 
 #include <algorithm>
-#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -28,14 +27,12 @@ namespace tempo_admission::policy {
 namespace {
 
 constexpr std::string_view rule_by_port_name = "component-metrics";
-constexpr std::string_view rule_by_port_number = "http-port-metrics";
 constexpr const char* already_scraped_hint =
     "if its pods are scraped already, set prometheus.io/scrape=false";
 
 struct UnscrapedPort {
   const ServiceRule* rule;  // The rule that would otherwise annotate the Service.
   std::string obstacle;
-  std::string policy_hint;  // Empty if no change to the policy would help.
   std::string command;
 };
 
@@ -57,15 +54,15 @@ bool would_scrape_ignoring_ports(const ServiceRule& rule, const Review& review) 
 const ServiceRule* find_scrape_rule_meant_for_service(const Review& review,
                                                       DesiredAnnotations& desired_annotations) {
   if (http_ports_of_tempo.first_in(desired_annotations.ports()) == nullptr ||
-      is_one_of(rule_by_port_number, review.model.removed_rules))
+      is_one_of(fallback_service_rule, review.model.removed_rules))
     return nullptr;
-  const ServiceRule* rule = find_service_rule(rule_by_port_number, review.model);
+  const ServiceRule* rule = find_service_rule(fallback_service_rule, review.model);
   if (rule == nullptr || rule->mode == Mode::off || !asks_for_scrapes(*rule))
     rule = find_service_rule(rule_by_port_name, review.model);
   if (rule == nullptr || rule->mode == Mode::off || !would_scrape_ignoring_ports(*rule, review))
     return nullptr;
   const ServiceRule& built_in =
-      *std::ranges::find(built_in_model().services, rule_by_port_number, &Rule::name);
+      *std::ranges::find(built_in_model().services, fallback_service_rule, &Rule::name);
   const bool is_written_by_hand = would_scrape_ignoring_ports(built_in, review) &&
                                   takes_ports(built_in, desired_annotations.ports());
   return is_written_by_hand ? rule : nullptr;
@@ -85,7 +82,6 @@ std::optional<UnscrapedPort> find_unscraped_port(const Review& review,
   // validating phase.
   UnscrapedPort unscraped{.rule = rule,
                           .obstacle = "it is headless",
-                          .policy_hint = {},
                           .command = review.terms.kubectl
                                          .with({"-n", request.namespace_name, "annotate", "service",
                                                 request.object.name(), "prometheus.io/scrape=true",
@@ -97,10 +93,6 @@ std::optional<UnscrapedPort> find_unscraped_port(const Review& review,
   if (rule->ports.names.empty() || rule->ports.first_in(desired_annotations.ports()) != nullptr)
     return std::nullopt;
   unscraped.obstacle = "its port " + port + " is not " + rule->ports.words();
-  if (review.model.extends_preset &&
-      find_service_rule(rule_by_port_number, review.model) == nullptr)
-    unscraped.policy_hint =
-        "add {name: " + std::string(rule_by_port_number) + "} to the policy's services, or ";
   return unscraped;
 }
 
@@ -112,34 +104,28 @@ std::optional<NotSelectedReason> explain_unscraped_port(const Review& review,
   if (!unscraped) return std::nullopt;
   return NotSelectedReason{
       .reason = "it gets no annotations for Prometheus, because " + unscraped->obstacle,
-      .hint = already_scraped_hint + ("; otherwise " + unscraped->policy_hint) + "run:\n" +
-              unscraped->command};
+      .hint = already_scraped_hint + ("; otherwise run:\n" + unscraped->command)};
 }
 
 // The warning waits for the validating phase, because another webhook may still add the
 // annotations.
 void warn_of_unscraped_port(const Review& review, DesiredAnnotations& desired_annotations,
-                            Decision& decision) {
-  // A warning has at most 256 bytes. With a longer command, the advice to edit the policy is left
-  // out.
-  constexpr std::size_t max_command_bytes_with_policy_hint = 170;
+                            ReviewResult& result) {
   const kube::AdmissionRequest& request = review.request;
   if (review.phase != kube::Phase::validate || !review.has_writer() ||
       request.old_object.labels().find(name_label) == "tempo")
     return;
-  auto unscraped = find_unscraped_port(review, desired_annotations);
+  const auto unscraped = find_unscraped_port(review, desired_annotations);
   if (!unscraped) return;
-  if (unscraped->command.size() > max_command_bytes_with_policy_hint)
-    unscraped->policy_hint.clear();
   Finding finding =
       make_annotation_finding(*unscraped->rule, code::service_not_scraped, kube::scrape_annotation,
                               "Service " + std::string(request.object.name()) +
                                   " gets no annotations for Prometheus, because " +
                                   unscraped->obstacle + "; " + already_scraped_hint,
-                              "otherwise " + unscraped->policy_hint + "run: " + unscraped->command);
+                              "otherwise run: " + unscraped->command);
   finding.step = Step();
   finding.evidence.add(Evidence::advice);
-  review.collector().add(std::move(finding), decision);
+  review.collector().add(std::move(finding), result);
 }
 
 }  // namespace tempo_admission::policy

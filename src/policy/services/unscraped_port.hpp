@@ -20,6 +20,6 @@ namespace tempo_admission::policy {
 
 // Warns about an unscraped HTTP port, if the write creates the Service or gives it Tempo's label.
 void warn_of_unscraped_port(const Review& review, DesiredAnnotations& desired_annotations,
-                            Decision& decision);
+                            ReviewResult& result);
 
 }  // namespace tempo_admission::policy

@@ -104,6 +104,13 @@ void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic&
   if (last_day) diagnostic.message += "; its exception ended on " + text_of_day(*last_day);
 }
 
+std::string reason_for_tenant(const Limit& limit, std::string_view tenant) {
+  if (!limit.is_exception || limit.reason.empty()) return limit.reason;
+  const bool is_for_tenant = !limit.tenants.empty() && !tenant.empty();
+  return "this limit is an exception" + (is_for_tenant ? " for " + in_quotes(tenant) : "") +
+         (limit.until ? " until " + text_of_day(*limit.until) : "") + " (" + limit.reason + ')';
+}
+
 // Describes what the limit requires, without quoting the user's file. For the subject "the
 // retention", the result may read "the retention must be at least 10d".
 BrokenLimit broken_limit(const Limit& limit, std::string_view subject, std::string_view field) {

@@ -28,6 +28,10 @@ namespace tempo_admission::policy {
 // also appends the day on which the exception ended.
 void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& diagnostic);
 
+// Returns the limit's `reason` for the findings of `tenant`. The reason of an exception, such as
+// "winter sale", explains why a bound differs from the usual one, so the result says that it does.
+[[nodiscard]] std::string reason_for_tenant(const Limit& limit, std::string_view tenant);
+
 // Describes a broken limit without quoting the user's file. The result has three parts:
 //  - `field`, the path in tempo.yaml of the setting that breaks the limit;
 //  - a sentence that starts with `subject`, such as "the retention must be at least 10d" for the

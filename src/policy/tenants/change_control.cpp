@@ -47,6 +47,12 @@ class ChangeFindings {
     return has_room && !effort_.is_spent();
   }
 
+  // For a message that names the tenant.
+  void note_with_name(const std::string& tenant, Diagnostic fault) {
+    fault.names_tenant = true;
+    note(tenant, std::move(fault));
+  }
+
   void note(const std::string& tenant, Diagnostic what) {
     what.tenant_name = tenant;
     if (findings_.collector().suppresses(what))
@@ -226,7 +232,7 @@ void check_hidden_changes(const ChangeRules& rules, const std::vector<TenantPair
     const tempo::Tenant& stored = *pair.before;
     const auto add = [&](const FindingInfo& info, const std::string& path) {
       if (!found.wants(info)) return;
-      found.note(
+      found.note_with_name(
           stored.name,
           tenant_fault(info,
                        path + " may change: tenant '" + stored.name +
@@ -250,12 +256,12 @@ void check_removals(const ChangeRules& rules, const std::vector<std::string>& re
   for (const auto& tenant : removed) {
     if (!found.wants(code::tenants_removed)) return;
     if (names.contains(tenant)) continue;
-    found.note(tenant,
-               tenant_fault(code::tenants_removed,
-                            "tenant '" + tenant + "' would be removed, but the policy protects it",
-                            tenant, {},
-                            "to allow it, annotate the ConfigMap with " + rules.removal_annotation +
-                                ": " + as_announced(tenant)));
+    found.note_with_name(
+        tenant, tenant_fault(code::tenants_removed,
+                             "tenant '" + tenant + "' would be removed, but the policy protects it",
+                             tenant, {},
+                             "to allow it, annotate the ConfigMap with " +
+                                 rules.removal_annotation + ": " + as_announced(tenant)));
   }
 }
 

@@ -13,4 +13,9 @@ inline constexpr std::uint64_t for_finding = 5000;
 
 inline constexpr const char* comparing = "comparing the tenants";  // what yaml::too_costly() says
 
+// The hint of yaml/too-costly if the file was read to its end, so that rewriting it would not help.
+inline constexpr const char* hint_on_costly_policy =
+    "the policy's checks need more work than it allows; raise textLimits.steps in the policy, or "
+    "give it fewer rules, limits and tenant names";
+
 }  // namespace tempo_admission::policy

@@ -100,7 +100,12 @@ std::optional<std::string> demand_against_zero(const Limit& limit) {
 }
 
 // What is wrong with a value that is set: findings, and the rest of their sentences about it.
-using Complaints = std::vector<std::pair<const FindingInfo*, std::string>>;
+struct Complaint {
+  const FindingInfo* info;
+  std::string text;
+  std::vector<std::string> quoted_values = {};
+};
+using Complaints = std::vector<Complaint>;
 
 // NaN is outside every range.
 void check_range(const Limit& limit, const tempo::FieldValue& value, Complaints& out) {
@@ -132,6 +137,16 @@ std::string bad_items(const tempo::FieldValue& list, const IsGood& is_good) {
   return bad.empty() || !list.secret ? bad : "is " + list.text;
 }
 
+// The string itself, or those items of a list that are not good; nothing of a secret.
+template <class IsGood>
+std::vector<std::string> quoted_values_of(const tempo::FieldValue& value, const IsGood& is_good) {
+  if (value.secret) return {};
+  if (!list_in(value)) return {value.text};
+  std::vector<std::string> items = *list_in(value);
+  std::erase_if(items, is_good);
+  return items;
+}
+
 void check_listed_values(const Limit& limit, const tempo::FieldValue& value, Complaints& out) {
   for (const ValueList& list : value_lists_of(limit)) {
     if (list.values.empty()) continue;
@@ -144,8 +159,13 @@ void check_listed_values(const Limit& limit, const tempo::FieldValue& value, Com
       wrong = bad_items(value, is_good_item);
     else if (!list.admits([&](const auto& listed) { return compare(listed, value) == 0; }))
       wrong = "is " + shown(value);
+    // The demand of a list of allowed values quotes the good items too.
+    const auto is_unquoted = [&](const std::string& item) {
+      return !list.has_good_values && is_good_item(item);
+    };
     if (!wrong.empty())
-      out.emplace_back(&code::tenants_value_not_allowed, wrong + ", but " + list.demand());
+      out.emplace_back(&code::tenants_value_not_allowed, wrong + ", but " + list.demand(),
+                       quoted_values_of(value, is_unquoted));
   }
 }
 
@@ -160,7 +180,9 @@ void check_pattern(const re2::RE2& pattern, const tempo::FieldValue& value, Comp
   if (!wrong.empty())
     out.emplace_back(&code::tenants_pattern_mismatch,
                      wrong + ", which does not match the policy's pattern " +
-                         in_fitting_quotes(pattern.pattern()));
+                         in_fitting_quotes(pattern.pattern()),
+                     value.has_placeholder && !list_in(value) ? std::vector<std::string>()
+                                                              : quoted_values_of(value, fits));
 }
 
 // No bound holds for a value from the environment; a pattern is about the text as written. A 0 that
@@ -238,8 +260,8 @@ class LimitCheck {
   }
 
   void check(const tempo::Field& field) {
-    for (const auto& [info, what] : check_value(limit_, field.value))
-      note(field.path, field.value.position, *info, what);
+    for (const auto& [info, what, quoted_values] : check_value(limit_, field.value))
+      note(field.path, field.value.position, *info, what, quoted_values);
   }
 
   // True if the environment provides the field, or may. A section that is set stays so, whatever
@@ -293,12 +315,13 @@ class LimitCheck {
   }
 
   void note(const std::string& path, Position position, const FindingInfo& info,
-            const std::string& what) {
+            const std::string& what, const std::vector<std::string>& quoted_values = {}) {
     constexpr std::size_t max_compared_bytes = 1024;
     if (!goes_on_) return;
     Diagnostic fault = tenant_fault(info, path + " " + what, tenant_.name + "." + path, position);
+    fault.quoted_values = quoted_values;
     fault.hint = bound_to_write(limit_, fault);
-    add_reason(fault, limit_.reason);
+    add_reason(fault, reason_for_tenant(limit_, tenant_.name));
     if (const auto* field = fields_.find(path); field != nullptr && !field->value.secret)
       fault.offending_value = field->value.text.substr(0, max_compared_bytes);
     if (is_idle_) fault.detail = Detail::may_gain_processors;

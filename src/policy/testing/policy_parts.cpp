@@ -369,14 +369,12 @@ class PolicyPartCollector {
     }
   }
 
-  // Adds each warning that the policy raises to an error, as a part for tests to cover. Warnings
-  // that the built-in preset already raises are left out.
+  // Adds each warning that the policy raises to an error, as a part for tests to cover.
   void collect_warnings_raised_to_errors() {
     if (effective_mode(policy_) != Mode::enforce) return;
     for (const auto& entry : model_.severities) {
       const FindingInfo& finding = *find_finding(entry.first);
-      const bool is_raised = entry.second == Severity::error && finding.effect == Effect::warning &&
-                             std::ranges::count(preset_.severities, entry) == 0;
+      const bool is_raised = entry.second == Severity::error && finding.effect == Effect::warning;
       if (is_raised && can_refuse_write_if_raised_to_error(finding, model_))
         add_part("severity: " + entry.first,
                  compute_weakening_by_suppressions(finding, RefusalScope(), model_, now_).ceiling,

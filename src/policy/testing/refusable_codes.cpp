@@ -28,14 +28,6 @@ bool enforces_rule_for_file_format(const Model& model, TextFormat format) {
   });
 }
 
-// Returns whether the rule enforces a limit that can apply to the tenants' defaults in tempo.yaml.
-bool enforces_limit_on_defaults(const TextRule& rule) {
-  return is_enforced(rule) && std::ranges::any_of(rule.limits, [&](const Limit& limit) {
-           return limit.mode == Mode::enforce &&
-                  (rule.format == TextFormat::config || binds_defaults(limit));
-         });
-}
-
 bool enforces_rule_for_api_group(std::string_view group, const Model& model) {
   return std::ranges::any_of(model.rollouts, [group](const RolloutRule& rule) {
     return rule.group == group && rule.mode == Mode::enforce;
@@ -46,8 +38,6 @@ bool enforces_rule_for_api_group(std::string_view group, const Model& model) {
 // kind of rule reports them. Returns nullopt for all other codes.
 std::optional<bool> can_refuse_code_with_ambiguous_prefix(std::string_view finding_code,
                                                           const Model& model) {
-  if (finding_code == code::configmap_defaults_above_limit.code)
-    return std::ranges::any_of(model.texts, enforces_limit_on_defaults);
   if (is_one_of(finding_code,
                 {code::manifest_version_differs.code, code::manifest_leaves_policy.code}))
     return enforces_rule_for_api_group(workload_group, model);

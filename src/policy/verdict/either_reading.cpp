@@ -1,5 +1,5 @@
 // If it is not known whether Tempo runs with -config.expand-env, its files are checked in two
-// "readings": literally, and with their variables expanded. This file joins the two decisions,
+// "readings": literally, and with their variables expanded. This file joins the two results,
 // so that a file passes if it is valid in either reading. For example, `rate_limit_bytes: ${RATE}`
 // is an error only in the literal reading, and so ends as a warning.
 #include "policy/verdict/either_reading.hpp"
@@ -33,7 +33,8 @@ auto expansion_independent_finding_key(const Finding& finding) {
 }
 
 // Returns the findings in `reading` that are not in `other`.
-std::vector<Finding*> find_findings_only_in_first(Decision& reading, const Decision& other) {
+std::vector<Finding*> find_findings_only_in_first(ReviewResult& reading,
+                                                  const ReviewResult& other) {
   std::set<decltype(expansion_independent_finding_key(other.findings.front()))> other_identities;
   for (const auto& finding : other.findings)
     other_identities.insert(expansion_independent_finding_key(finding));
@@ -85,7 +86,7 @@ void mark_findings_as_expand_env_dependent(const std::vector<Finding*>& findings
 
 // Merges the answers to whether Tempo loads and runs the files. An answer is kept only if it is the
 // same with and without variable expansion.
-void merge_tempo_load_results(Decision& joint, const Decision& other) {
+void merge_tempo_load_results(ReviewResult& joint, const ReviewResult& other) {
   joint.tempo_accepts = tempo::agreed_answer(joint.tempo_accepts, other.tempo_accepts);
   joint.tempo_runs = tempo::agreed_answer(joint.tempo_runs, other.tempo_runs);
   joint.loaded_by = joint.loaded_by & other.loaded_by;
@@ -105,22 +106,22 @@ bool is_independent_of_env_expansion(const Finding& finding) {
          finding.evidence.has(Evidence::fetched_file);
 }
 
-// Moves the findings that do not depend on variable expansion out of the decision, and returns
+// Moves the findings that do not depend on variable expansion out of the result, and returns
 // them.
-Decision take_findings_independent_of_expansion(Decision& decision) {
-  Decision unconditional;
-  for (Finding& finding : std::exchange(decision.findings, {}))
-    (is_independent_of_env_expansion(finding) ? unconditional : decision)
+ReviewResult take_findings_independent_of_expansion(ReviewResult& result) {
+  ReviewResult unconditional;
+  for (Finding& finding : std::exchange(result.findings, {}))
+    (is_independent_of_env_expansion(finding) ? unconditional : result)
         .findings.push_back(std::move(finding));
-  for (SuppressedFinding& suppressed : std::exchange(decision.suppressed, {}))
-    (is_independent_of_env_expansion(suppressed.finding) ? unconditional : decision)
+  for (SuppressedFinding& suppressed : std::exchange(result.suppressed, {}))
+    (is_independent_of_env_expansion(suppressed.finding) ? unconditional : result)
         .suppressed.push_back(std::move(suppressed));
-  decision.suppressed_count -= unconditional.suppressed.size();
+  result.suppressed_count -= unconditional.suppressed.size();
   return unconditional;
 }
 
-bool contains_an_error(const Decision& decision) {
-  return std::ranges::any_of(decision.findings, [](const Finding& finding) {
+bool contains_an_error(const ReviewResult& result) {
+  return std::ranges::any_of(result.findings, [](const Finding& finding) {
     return finding.what.severity == Severity::error;
   });
 }
@@ -129,7 +130,7 @@ bool contains_an_error(const Decision& decision) {
 // that were only counted cannot be matched individually with those of the `other` pass. A count is
 // kept in two cases: the other pass has the same count, or it has no count and this count includes
 // no errors.
-void discard_differing_omitted_finding_counts(Decision& reading, const Decision& other) {
+void discard_differing_omitted_finding_counts(ReviewResult& reading, const ReviewResult& other) {
   for (Finding& summary : reading.findings) {
     if (!summary.omitted) continue;
     const auto other_summary = std::ranges::find_if(other.findings, [&](const Finding& candidate) {
@@ -141,8 +142,8 @@ void discard_differing_omitted_finding_counts(Decision& reading, const Decision&
   }
 }
 
-Decision merge_literal_and_expanded_decisions(Decision literal, Decision expanded,
-                                              const FindingCollector& collector) {
+ReviewResult merge_literal_and_expanded_results(ReviewResult literal, ReviewResult expanded,
+                                                const FindingCollector& collector) {
   discard_differing_omitted_finding_counts(literal, expanded);
   discard_differing_omitted_finding_counts(expanded, literal);
   const auto only_expanded = find_findings_only_in_first(expanded, literal);
@@ -161,7 +162,7 @@ Decision merge_literal_and_expanded_decisions(Decision literal, Decision expande
   for (auto* finding : only_expanded) findings.push_back(std::move(*finding));
   std::ranges::move(literal.findings, std::back_inserter(findings));
 
-  Decision joint = std::move(literal);
+  ReviewResult joint = std::move(literal);
   joint.findings = std::move(findings);
   // For the audit record, take the tenants' changes from the pass with the milder errors, because
   // Tempo can probably run the file that way.
@@ -186,16 +187,17 @@ Decision merge_literal_and_expanded_decisions(Decision literal, Decision expande
 
 }  // namespace
 
-Decision for_either_reading(Decision literal, Decision expanded, Search search,
-                            const FindingCollector& collector) {
-  Decision unconditional = take_findings_independent_of_expansion(expanded);
+ReviewResult for_either_reading(ReviewResult literal, ReviewResult expanded, Search search,
+                                const FindingCollector& collector) {
+  ReviewResult unconditional = take_findings_independent_of_expansion(expanded);
   // If the work budget ran out, keep the errors found without expansion. The pass with expansion
   // runs second, and may lack an error only because it stopped early. Merging the two would then
   // wrongly lower that error to a warning.
   const bool keeps_literal_errors = search == Search::cut_short && contains_an_error(literal);
-  Decision result = keeps_literal_errors ? std::move(literal)
-                                         : merge_literal_and_expanded_decisions(
-                                               std::move(literal), std::move(expanded), collector);
+  ReviewResult result =
+      keeps_literal_errors
+          ? std::move(literal)
+          : merge_literal_and_expanded_results(std::move(literal), std::move(expanded), collector);
   std::ranges::move(unconditional.findings, std::back_inserter(result.findings));
   std::ranges::move(unconditional.suppressed, std::back_inserter(result.suppressed));
   result.suppressed_count += unconditional.suppressed.size();

@@ -1,6 +1,6 @@
 // Tempo replaces ${VARIABLE} in its files only if it runs with -config.expand-env. If it is not
 // known whether Tempo has that flag, the files are checked in two "readings": literally, and with
-// their variables expanded. This header joins the two decisions into one.
+// their variables expanded. This header joins the two results into one.
 #pragma once
 
 #include "tempo_admission/policy/decision.hpp"
@@ -24,7 +24,7 @@ enum class Search : bool { complete, cut_short };
 // errors in `literal` then stay errors.
 //
 // `collector` applies the policy to findings, and is used here to turn them into warnings.
-[[nodiscard]] Decision for_either_reading(Decision literal, Decision expanded, Search search,
-                                          const FindingCollector& collector);
+[[nodiscard]] ReviewResult for_either_reading(ReviewResult literal, ReviewResult expanded,
+                                              Search search, const FindingCollector& collector);
 
 }  // namespace tempo_admission::policy

@@ -31,8 +31,8 @@ void record_allow_reason_per_tenant(Excuse excuse, const Finding& finding, Excus
     record_excuse({.excuse = excuse, .tenant = std::string(tenant), .code = finding.what.code},
                   excused);
   };
-  if (finding.losing_tenants.empty()) record(shown_tenant(finding.what));
-  std::ranges::for_each(finding.losing_tenants, record);
+  if (finding.loss.losing_tenants.empty()) record(shown_tenant(finding.what));
+  std::ranges::for_each(finding.loss.losing_tenants, record);
 }
 
 Excused collect_changes_made_by_exempt_user(const Decision& decision) {

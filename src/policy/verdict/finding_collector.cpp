@@ -23,56 +23,45 @@ namespace {
 enum class Outcome : std::uint8_t {
   unchanged,
   may_raise,  // The finding becomes an error if the policy refuses losses of traces.
-  may_lower,  // The finding becomes a warning, unless the policy refuses even uncertain losses.
   warns,      // The finding becomes a warning.
   old,        // The finding becomes a warning that the problem was "already present".
   old_if_error,
   old_if_warning,
-  dropped,    // The finding is not reported.
   unenforced  // The finding keeps its severity, but its mode is at most warn.
 };
 
-// One row of `evidence_table`: how one fact about a finding changes its severity, in four
-// situations. A policy is "strict" if it sets `strictUpdates`, which demands a valid state after
-// each write, even if the next write may repair it. A dry run is often treated more mildly than a
-// real write, because the other objects of the same change have not been stored.
+// One row of `evidence_table`: how one fact about a finding changes its severity. The state after
+// each real write must be valid, even if the next write may repair it. A dry run is often treated
+// more mildly, because the other objects of the same change have not been stored.
 struct EvidenceRow {
   Evidence evidence;
-  Outcome lenient, lenient_dry_run, strict, strict_dry_run;
+  Outcome real_write, dry_run;
 };
 
 constexpr EvidenceRow make_row_with_uniform_outcome(Evidence evidence, Outcome outcome) {
-  return {.evidence = evidence,
-          .lenient = outcome,
-          .lenient_dry_run = outcome,
-          .strict = outcome,
-          .strict_dry_run = outcome};
+  return {.evidence = evidence, .real_write = outcome, .dry_run = outcome};
 }
 
 constexpr auto evidence_table = [] {
   using enum Outcome;
   // clang-format off
   return std::to_array<EvidenceRow>({
-      //                            lenient                   strict
-      //                            real write   dry run      real write   dry run
+      //                           real write   dry run
       // A workload was checked against the ConfigMaps that are stored now.
-      {Evidence::workload,          unchanged,   warns,       unchanged,   warns},
+      {Evidence::workload,         unchanged,   warns},
       // A retention was worked out with the help of a file in another stored ConfigMap.
-      {Evidence::fetched_file,      unchanged,   warns,       unchanged,   warns},
-      // The loss of traces was found by also reading Tempo's other ConfigMap, which may change
-      // next. So by default, the write is refused only with `strictUpdates`, and not in a dry run.
-      {Evidence::neighbour,         may_lower,   may_lower,   unchanged,   warns},
+      {Evidence::fetched_file,     unchanged,   warns},
+      // The problem was found by also reading Tempo's other ConfigMap, which may change next.
+      {Evidence::neighbour,        unchanged,   warns},
       // The write may lose traces, and the other ConfigMap that could show this was not read.
-      {Evidence::unread_neighbour,  unchanged,   unchanged,   may_raise,   unchanged},
-      // The write may lose traces in a way that cannot be verified, such as a new storage endpoint.
-      {Evidence::certain_if_strict, unchanged,   unchanged,   may_raise,   may_raise},
-      // An object that the webhook has not seen may make the write harmless.
-      {Evidence::incomplete,        warns,       warns,       unchanged,   unchanged},
-      // The write makes Tempo refuse all spans of a tenant.
-      {Evidence::outage,            unchanged,   unchanged,   may_raise,   may_raise},
-      // The finding is only a notice that no rule checks a file in a Secret.
-      {Evidence::unchecked_secret,  dropped,     dropped,     warns,       warns},
+      {Evidence::unread_neighbour, may_raise,   unchanged},
 
+      // The write may lose traces in a way that cannot be verified, such as a new storage endpoint.
+      make_row_with_uniform_outcome(Evidence::unverifiable, may_raise),
+      // The write makes Tempo refuse all spans of a tenant.
+      make_row_with_uniform_outcome(Evidence::outage, may_raise),
+      // Something that the review has not seen may make the write harmless.
+      make_row_with_uniform_outcome(Evidence::incomplete, warns),
       // The stored object has the same problem, and the rule tolerates old problems.
       make_row_with_uniform_outcome(Evidence::old, old),
       // The problem, such as a nearly full ConfigMap, gets no worse. An error counts as old.
@@ -109,14 +98,11 @@ constexpr auto evidence_table = [] {
 // The set of outcomes that `evidence_table` gives for all the evidence of one finding.
 class Outcomes {
  public:
-  Outcomes(EvidenceSet evidence, const Model& model, Write write) {
+  Outcomes(EvidenceSet evidence, Write write) {
     if (evidence.empty()) return;
-    for (const EvidenceRow& row : evidence_table) {
-      if (!evidence.has(row.evidence)) continue;
-      const Outcome real_write = model.has_strict_updates ? row.strict : row.lenient;
-      const Outcome dry_run = model.has_strict_updates ? row.strict_dry_run : row.lenient_dry_run;
-      bits_ |= bit_of(write == Write::dry_run ? dry_run : real_write);
-    }
+    for (const EvidenceRow& row : evidence_table)
+      if (evidence.has(row.evidence))
+        bits_ |= bit_of(write == Write::dry_run ? row.dry_run : row.real_write);
   }
 
   [[nodiscard]] bool has(Outcome outcome) const { return (bits_ & bit_of(outcome)) != 0; }
@@ -157,29 +143,24 @@ void lower_to_preexisting_problem_warning(const Model& model, Finding& finding) 
 
 // Returns whether the finding is a violation, so that the audit record must explain why the write
 // passes. A violation is a finding that is an error by default, by the policy, or by its evidence
-// (`is_raised`). A Tempo default that exceeds a policy limit is a violation too. A finding marked
-// as `advice` counts only if it is about a requirement of the policy.
+// (`is_raised`). A finding marked as `advice` counts only if it is about a requirement of the
+// policy.
 bool is_violation(const Model& model, const Finding& finding, bool is_raised) {
   const Diagnostic& problem = finding.what;
   if (finding.evidence.has(Evidence::advice) && !problem.from_policy) return false;
-  return problem.severity == Severity::error || is_raised || is_error_in_policy(model, problem) ||
-         problem.code == code::configmap_defaults_above_limit.code;
+  return problem.severity == Severity::error || is_raised || is_error_in_policy(model, problem);
 }
 
-// Returns why a violation is only a warning. The last two results, `uncertain` and `dry_run`, cover
+// Returns why a violation is only a warning in a real write. The last result, `uncertain`, covers
 // all remaining evidence. So a new row in `evidence_table` cannot leave a violation without a
 // reason.
-Excuse find_why_violation_only_warns(EvidenceSet evidence, Enforcement enforcement,
-                                     const Model& model) {
+Excuse find_why_violation_only_warns(EvidenceSet evidence, Enforcement enforcement) {
   if (evidence.has(Evidence::old) || evidence.has(Evidence::old_annotation)) return Excuse::ratchet;
   if (evidence.has(Evidence::undo)) return Excuse::undo;
   if (evidence.has(Evidence::improved)) return Excuse::improvement;
   if (enforcement != Enforcement::warn) return Excuse::severity;
   if (evidence.has(Evidence::protects_no_pod)) return Excuse::failing_pods;
-  if (evidence.has(Evidence::advice)) return Excuse::never_refused;
-  const FindingCollector real_write_collector(model, /*now=*/std::nullopt);
-  return real_write_collector.enforcement_of(evidence) == Enforcement::warn ? Excuse::uncertain
-                                                                            : Excuse::dry_run;
+  return evidence.has(Evidence::advice) ? Excuse::never_refused : Excuse::uncertain;
 }
 
 // Returns "ingestion.rate_limit_bytes" for the path "shop.ingestion.rate_limit_bytes".
@@ -211,12 +192,8 @@ Mode FindingCollector::mode_in_workload_review(const Finding& finding) const {
 }
 
 Mode FindingCollector::mode_of(Mode rule_mode, EvidenceSet evidence) const {
-  const bool is_unenforced = Outcomes(evidence, model_, write_).has(Outcome::unenforced);
+  const bool is_unenforced = Outcomes(evidence, write_).has(Outcome::unenforced);
   return is_unenforced ? under_ceiling(rule_mode, Mode::warn) : rule_mode;
-}
-
-bool FindingCollector::is_notice_needing_strict_updates(EvidenceSet evidence) const {
-  return Outcomes(evidence, model_, write_).has(Outcome::dropped);
 }
 
 bool FindingCollector::is_error(const FindingInfo& info) const {
@@ -234,13 +211,10 @@ bool FindingCollector::is_upheld_mistake(const Diagnostic& problem) const {
 
 // Evidence that lowers a severity wins over evidence that raises it.
 Enforcement FindingCollector::enforcement_of(EvidenceSet evidence) const {
-  const auto refuses_losses = [this] { return is_error(code::change_loses_traces); };
-  const auto refuses_uncertain_losses = [this] { return is_error(code::change_not_known); };
-  const Outcomes outcomes(evidence, model_, write_);
+  const Outcomes outcomes(evidence, write_);
   if (outcomes.has(Outcome::old) || outcomes.has(Outcome::warns)) return Enforcement::warn;
-  if (outcomes.has(Outcome::may_lower) && !refuses_uncertain_losses()) return Enforcement::warn;
   // The finding is an error until a user confirms the write by adding a suppression.
-  if (outcomes.has(Outcome::may_raise) && refuses_losses())
+  if (outcomes.has(Outcome::may_raise) && is_error(code::change_loses_traces))
     return Enforcement::refused_until_confirmed;
   return Enforcement::by_severity;
 }
@@ -265,15 +239,22 @@ Severity FindingCollector::severity_of(const tempo::UnlistedFinding& problem) co
 // If a violation ends as a warning, records the reason in `finding.excuse`.
 void FindingCollector::weigh(Finding& finding) const {
   Diagnostic& problem = finding.what;
-  const Outcomes outcomes(finding.evidence, model_, write_);
+  const Outcomes outcomes(finding.evidence, write_);
   problem.is_named_mistake = is_upheld_mistake(problem);
   if (problem.impact == Impact::minor && has_severity_override(problem))
     problem.impact = Impact::ordinary;
   if (finding.evidence.has(Evidence::one_reading)) doubt_outage(problem);
   finding.mode = mode_of(mode_in_workload_review(finding), finding.evidence);
   const Severity severity = severity_of(problem, finding.evidence);
-  const bool needs_excuse = is_violation(
-      model_, finding, outcomes.has(Outcome::may_raise) && is_error(code::change_loses_traces));
+  const Enforcement real_enforcement =
+      FindingCollector(model_, /*now=*/std::nullopt).enforcement_of(finding.evidence);
+  const bool is_spared_by_dry_run =
+      real_enforcement != enforcement_of(finding.evidence) &&
+      severity_in_policy(model_, problem, Severity::error) == Severity::error;
+  const bool needs_excuse =
+      is_violation(model_, finding,
+                   Outcomes(finding.evidence, Write::stored).has(Outcome::may_raise) &&
+                       is_error(code::change_loses_traces));
   if (counts_as_preexisting_problem(outcomes, severity))
     lower_to_preexisting_problem_warning(model_, finding);
   else
@@ -281,8 +262,9 @@ void FindingCollector::weigh(Finding& finding) const {
   // The severity is already final. This call is needed to clear the flags for "Tempo would stop".
   if (outcomes.has(Outcome::warns)) lower_to_warning(problem);
   if (problem.severity == Severity::warning && (needs_excuse || finding.excuse != Excuse::none))
-    finding.excuse =
-        find_why_violation_only_warns(finding.evidence, enforcement_of(finding.evidence), model_);
+    finding.excuse = is_spared_by_dry_run
+                         ? Excuse::dry_run
+                         : find_why_violation_only_warns(finding.evidence, real_enforcement);
 }
 
 // Returns the policy's suppression that turns the problem off, or null. `handling` comes from the

@@ -241,13 +241,6 @@ std::vector<const Diagnostic*> TenantFindings::refusals() const {
   return errors;
 }
 
-std::vector<Diagnostic*> TenantFindings::refusals_with(const FindingInfo& info) {
-  std::vector<Diagnostic*> errors;
-  for (Finding& finding : noted_.findings)
-    if (denies(finding) && finding.what.code == info.code) errors.push_back(&finding.what);
-  return errors;
-}
-
 // Only if nothing else in its group denies: described findings are more useful.
 void TenantFindings::list_unlisted_error() {
   const Group group = group_of(*unlisted_error_);
@@ -304,20 +297,17 @@ void TenantFindings::end_list(Mode mode, Rest rest) {
     cap_latest_suppressed();
 }
 
-void TenantFindings::close_into(Decision& decision) && {
+WeighedFindings TenantFindings::close() && {
   require_open();
   is_closed_ = true;
   if (unlisted_error_) list_unlisted_error();
   if (noted_.findings.size() > cap_)
     for (const auto& [group, counts] : seen_) drop_over_cap(group);
   for (auto& [mode, rest] : rest_) end_list(mode, std::move(rest));
-  if (decision.findings.empty())
-    decision.findings = std::move(noted_.findings);
-  else
-    std::ranges::move(noted_.findings, std::back_inserter(decision.findings));
-  std::ranges::move(listed_suppressed_, std::back_inserter(decision.suppressed));
-  decision.suppressed_count += noted_.suppressed_count;
-  if (!excused_.empty()) append_excuses(std::move(excused_), decision.excused);
+  return {.findings = std::move(noted_.findings),
+          .suppressed = std::move(listed_suppressed_),
+          .suppressed_count = noted_.suppressed_count,
+          .excused = std::move(excused_)};
 }
 
 Finding with_omitted(Finding end_of_list, Omitted omitted) {

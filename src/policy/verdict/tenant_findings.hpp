@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "policy/model/model.hpp"
+#include "policy/verdict/rule_result.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -47,7 +48,7 @@ class TenantFindings {
   // Makes room for so many findings in all.
   void reserve(std::size_t count) { noted_.findings.reserve(count); }
   // Every finding of the rule comes through here, to be weighed and then listed or counted. Returns
-  // false if the policy has turned it off. After close_into() it throws std::logic_error, so that
+  // false if the policy has turned it off. After close() it throws std::logic_error, so that
   // the review fails as an internal error and no finding vanishes.
   bool add(Finding finding, const Handling& handling = {});
   // These are short forms of add(), in the rule's mode or in that of a limit.
@@ -91,13 +92,13 @@ class TenantFindings {
   [[nodiscard]] std::span<const Finding> listed() const { return noted_.findings; }
   // Those that refuse the write. They are valid until the next add().
   [[nodiscard]] std::vector<const Diagnostic*> refusals() const;
-  // The listed refusals with this code, for a later rule that adds to their hints. They are valid
-  // until the next add().
-  [[nodiscard]] std::vector<Diagnostic*> refusals_with(const FindingInfo& info);
+  // The listed findings, for a later rule that rewrites their hints. They are valid until the next
+  // add().
+  [[nodiscard]] std::span<Finding> listed_for_editing() { return noted_.findings; }
 
-  // Appends the findings in the order they were added, the suppressed ones, and for each mode a
+  // Returns the findings in the order they were added, the suppressed ones, and for each mode a
   // finding that counts those beyond the cap.
-  void close_into(Decision& decision) &&;
+  [[nodiscard]] WeighedFindings close() &&;
 
  private:
   // Findings compete for room only within a group: see group_of().

@@ -72,16 +72,6 @@ std::string has_one_of(const DataKeys& keys) {
          for_either_object("(k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))") + ')';
 }
 
-// No label has the value '?', so that stands for an absent one.
-std::string test_of(const kube::SelectorRequirement& wanted) {
-  using enum kube::SelectorOperator;
-  const std::string test =
-      wanted.op == in || wanted.op == not_in
-          ? label_of(wanted.key) + ".orValue('?') in " + list_literal(wanted.values)
-          : label_of(wanted.key) + ".hasValue()";
-  return wanted.op == in || wanted.op == exists ? test : "!(" + test + ')';
-}
-
 std::string without_spaces(std::string_view text) {
   std::string rest(text);
   std::erase_if(rest, is_blank_or_break);
@@ -179,21 +169,6 @@ MatchCondition own_chart_condition(const std::string& chart) {
 std::string label_test(const std::string& key, const std::vector<std::string>& globs) {
   return for_either_object(label_of(key) + ".hasValue() && " + label_of(key) + ".value()" +
                            matches_one_of(globs));
-}
-
-std::string as_expression(const Webhook& webhook) {
-  std::vector<std::string> all;
-  for (const kube::SelectorRequirement& wanted : webhook.namespaces.requirements)
-    if (wanted.op == kube::SelectorOperator::in)
-      all.push_back("request.namespace in " + list_literal(wanted.values));
-  std::vector<std::string> labels;
-  for (const kube::SelectorRequirement& wanted : webhook.objects.requirements)
-    labels.push_back(test_of(wanted));
-  std::ranges::sort(labels);
-  if (!labels.empty()) all.push_back(for_either_object(joined(labels, " &&\n  ")));
-  for (const MatchCondition& condition : webhook.conditions)
-    all.push_back('(' + condition.expression + ')');
-  return '(' + (all.empty() ? "true" : joined(all, " &&\n")) + ')';
 }
 
 bool includes_expression(std::string_view wider, std::string_view narrower) {

@@ -46,8 +46,4 @@ using DataKeys = std::set<std::string, std::less<>>;
 // been written for more globs.
 [[nodiscard]] bool includes_expression(std::string_view wider, std::string_view narrower);
 
-// What the webhook's selectors and conditions let through, in parentheses and without exempt
-// namespaces. The release a05ec20c wrote its merged conditions as a list of these.
-[[nodiscard]] std::string as_expression(const Webhook& webhook);
-
 }  // namespace tempo_admission::policy

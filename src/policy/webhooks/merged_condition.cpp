@@ -145,15 +145,7 @@ bool merged_condition_sends(std::string_view registered_expression, const RuleNe
 
   ApproximateObjectSelection selected;
   selected.add(rule.selection);
-  if (std::ranges::all_of(selected.alternatives(resource_selected_by(rule)), is_registered))
-    return true;
-
-  // Also accept a condition that an earlier version of this program registered. That version wrote
-  // one alternative for each validating webhook. The rule's validating webhook may have been its
-  // own, or shared with other rules.
-  const Webhook& own_webhook = rule.exact;
-  const Webhook& shared_webhook = rule.sent_by;
-  return is_registered(as_expression(own_webhook)) || is_registered(as_expression(shared_webhook));
+  return std::ranges::all_of(selected.alternatives(resource_selected_by(rule)), is_registered);
 }
 
 }  // namespace tempo_admission::policy

@@ -32,12 +32,8 @@ constexpr const char* for_operator = "operator.tempo-admission.io";
 constexpr const char* runs_tempo =
     "object.spec.template.spec.containers.exists(c,\n"
     "  (c.?command.orValue([]) + c.?args.orValue([])).exists(a, a.contains('config.file')))";
-// Scaling and restarts do not even wait for an answer.
-constexpr const char* changes_pods =
-    "oldObject == null || object.spec.template.spec != oldObject.spec.template.spec";
-
 // Of scaling, only the first pods and a deleted claim are reviewed.
-constexpr const char* restarts_pods =
+constexpr const char* changes_pods =
     "oldObject == null || object.spec.template != oldObject.spec.template ||\n"
     "(oldObject.spec.?replicas.orValue(1) == 0 && object.spec.?replicas.orValue(1) > 0) ||\n"
     "(object.spec.?replicas.orValue(1) < oldObject.spec.?replicas.orValue(1) &&\n"
@@ -114,9 +110,9 @@ std::vector<RuleNeeds> exact_needs(const Model& model) {
     if (rule.mode == Mode::off) continue;
     const TextKind& kind = kind_of(rule.format);
     const DataKeys keys = data_keys_for(rule.keys);
-    const bool may_close = kind.webhook.may_fail_closed || model.has_strict_updates;
-    add(rule, kind.section, kind.webhook, keys, may_close && rule.mode == Mode::enforce);
-    if (rule.wants_secrets) add(rule, kind.section, kind.secrets_webhook, keys, false);
+    const bool may_fail_closed = rule.mode == Mode::enforce;
+    add(rule, kind.section, kind.webhook, keys, may_fail_closed);
+    if (rule.wants_secrets) add(rule, kind.section, kind.secrets_webhook, keys, may_fail_closed);
   }
   return all;
 }
@@ -243,9 +239,7 @@ std::vector<Webhook> webhooks_for_rollouts(const Model& model) {
                     .conditions = {},
                     .group = std::string(rule.group)};
     if (is_for_workloads)
-      webhook.conditions = {
-          {"runs-tempo", runs_tempo},
-          {"changes-pods", model.has_strict_updates ? restarts_pods : changes_pods}};
+      webhook.conditions = {{"runs-tempo", runs_tempo}, {"changes-pods", changes_pods}};
     all.push_back(webhook);
     if (!rule.filter.tempo_charts.empty())
       all.push_back(

@@ -130,6 +130,9 @@ std::vector<Unsent> unsent_requests(const Policy& policy, const RegisteredWebhoo
   std::vector<Unsent> unsent;
   for (const auto& needs : needs_of(policy.model())) {
     if (!kube::can_both_match(needs.exact.objects, needs.exact.objects)) continue;
+    if (is_optional(needs.sent_by) &&
+        std::ranges::count(registered.validating, needs.sent_by.name, &Webhook::name) == 0)
+      continue;
     const auto add = [&](kube::Phase phase, const std::vector<Webhook>& webhooks) {
       for (auto& why : reasons(policy.model(), needs, phase, webhooks))
         unsent.push_back({needs.rule, needs.section, phase, std::move(why)});

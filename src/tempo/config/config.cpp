@@ -92,7 +92,8 @@ void report_open_structure(GoNode string, Report& report) {
     return Message{quoted_excerpt(first_reference(string.as_string())) +
                        " may expand to a whole block: whether Tempo loads the file depends on the "
                        "environment",
-                   "use variables for single values"};
+                   "use variables for single values"}
+        .quoting({first_reference(string.as_string())});
   });
 }
 

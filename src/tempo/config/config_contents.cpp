@@ -470,6 +470,13 @@ std::string path_of_default(std::string_view limit, const ConfigContents& conten
   return "overrides." + std::string(spec->legacy_path.empty() ? limit : spec->legacy_path);
 }
 
+std::string scoped_config_path(std::string_view path) {
+  const auto* const spec = parent_of(path) == "overrides"
+                               ? Schema::compiled_in().legacy().child(last_of(path))
+                               : nullptr;
+  return spec == nullptr ? std::string(path) : std::string(defaults_prefix).append(spec->path);
+}
+
 std::optional<Field> config_default(std::string_view path, Version version) {
   const auto* const row = find_in(path, version);
   if (row == nullptr || row->default_value.empty()) return std::nullopt;

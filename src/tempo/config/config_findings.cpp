@@ -29,10 +29,13 @@ bool is_limit_with_safe_text(std::string_view path) {
 }
 
 Message wrong_type_words(const ConfigFault& fault) {
-  // Whatever the type, a reference that is not expanded has the same hint.
-  if (!fault.message.empty() && has_env_syntax(fault.node))
-    return {fault.message, wrong_type_message({}, Part::whole, fault.node).hint};
-  if (!fault.message.empty()) return {fault.message, fault.hint};
+  if (!fault.message.empty()) {
+    Message words = Message{fault.message, fault.hint}.quoting({fault.quoted_value});
+    // Whatever the type, a reference that is not expanded has the same hint.
+    if (has_env_syntax(fault.node))
+      words.hint = wrong_type_message({}, Part::whole, fault.node).hint;
+    return words;
+  }
   if (fault.path.empty())
     return {"tempo.yaml must be a mapping of fields", "write 'key: value' lines"};
   FieldSpec spec;
@@ -67,7 +70,7 @@ void report_unknown_field(const ConfigFault& fault, const ConfigSettings& settin
     constexpr std::uint64_t for_search = 280'000;  // instructions: it looks at all fields
     if (!settings.yaml.effort->spend(steps_of(for_search), "describing what is wrong"))
       return unexplained_field("unknown field " + quoted_excerpt(fault.node.as_string()));
-    return unknown_key_words(fault, settings, search);
+    return unknown_key_words(fault, settings, search).quoting({fault.node.as_string()});
   });
 }
 
@@ -113,8 +116,9 @@ void report_fault(const ConfigFault& fault, const ConfigSettings& settings, Sear
         return fault.is_too_long ? long_value_message(fault.node) : wrong_type_words(fault);
       });
     case Fault::Kind::refused_block:
-      return report.add(code::config_invalid_block, position, path,
-                        [&] { return Message{fault.message, fault.hint}; });
+      return report.add(code::config_invalid_block, position, path, [&] {
+        return Message{fault.message, fault.hint}.quoting({fault.quoted_value});
+      });
     default:
       return report.add(yaml_fault(fault, path));
   }

@@ -220,6 +220,9 @@ void add_place_of_limit(const FieldSpec* limit, GoNode value, Version version, M
 }
 
 void add_other_places(std::vector<std::string> paths, Message& words) {
+  // The internal server has the same fields as the main one, but few installations enable it.
+  if (!paths.empty() && is_at_or_below(paths.front(), "internal_server"))
+    std::ranges::reverse(paths);
   for (const std::string& path : paths)
     words.hint += (words.hint.empty() ? "move it to " : " or ") + in_quotes(path);
   words.hint_paths = std::move(paths);

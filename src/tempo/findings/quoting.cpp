@@ -29,6 +29,10 @@ std::string quoted_excerpt(std::string_view text) {
   return in_fitting_quotes(clean + (is_truncated ? "..." : ""));
 }
 
+bool is_quoted_in_full(std::string_view text) {
+  return text.size() <= max_shown_bytes && quoted_excerpt(text) == in_quotes(text);
+}
+
 std::string quoted_or_redacted(std::string_view text) {
   const auto prefix = text.substr(0, max_shown_bytes);
   const bool is_secret = looks_like_secret(text) || without_credentials(prefix) != prefix;

@@ -6,6 +6,7 @@
 
 #include "tempo/findings/later_release.hpp"
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/member_contents.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/block_lines.hpp"
@@ -31,6 +32,17 @@ std::size_t max_moves(std::size_t max_diagnostics, const LineIndex& lines) {
   constexpr std::size_t lines_of_all_moves = 4'000'000;
   if (max_diagnostics > Report::max_errors) return max_diagnostics;
   return std::min(max_diagnostics, lines_of_all_moves / lines.line_count());
+}
+
+void redact_texts(Diagnostic& found) {
+  for_each_text(found, [](std::string& text, Content content) {
+    // A key may hold a credential, too: "password:hunter2" lacks a blank. Paths are compared
+    // later, so they are not cut.
+    if (content == Content::path)
+      redact(text, text.size());
+    else if (needs_redaction(content) && !text.empty())
+      redact(text);
+  });
 }
 
 std::uint64_t key_of(Position position) {
@@ -79,8 +91,16 @@ void add_way_past_refusal(Diagnostic& what) {
 
 }  // namespace
 
+Message Message::quoting(std::initializer_list<std::string_view> values) && {
+  for (const std::string_view value : values)
+    if (!value.empty() && is_quoted_in_full(value) && !looks_like_secret(value))
+      quoted_values.emplace_back(value);
+  return std::move(*this);
+}
+
 void Report::allow_for_later(const TempoProcess& process) {
   if (process.may_be_later()) judged_as_ = process.version;
+  is_newer_ = process.is_newer;
 }
 
 FindingInfo Report::weighed(const FindingInfo& code) const {
@@ -155,6 +175,8 @@ void Report::keep(const FindingInfo& code, Position position, std::string path, 
               .repair = std::move(words)};
   entry.what.hint_paths = std::move(entry.repair.hint_paths);
   entry.what.offending_value = std::move(entry.repair.offending_value);
+  entry.what.names_tenant = entry.repair.names_tenant;
+  entry.what.quoted_values = std::move(entry.repair.quoted_values);
   entry.what.detail = entry.repair.detail;
   entry.what.impact = entry.repair.impact.value_or(code.impact);
   entry.what.is_named_mistake =
@@ -187,6 +209,7 @@ void Report::keep(Entry&& entry) {
   Diagnostic& what = entry.what;
   what.tenant = tenant_;
   what.part = part_;
+  if (is_newer_) doubt_outage(what);
   const auto [seen, is_new] =
       seen_.try_emplace(std::to_string(part_) + ':' + std::to_string(key_of(what.position)) + ':' +
                             what.code + ':' + what.*identity_,
@@ -214,6 +237,8 @@ bool Report::locate(const FindingInfo& code, Position position, const Path& path
   if (!index) return false;
   entries_[*index].what.path = path.text();
   entries_[*index].what.tenant = tenant_;
+  entries_[*index].what.names_tenant =
+      code.code == code::overrides_duplicate_key.code && path.parent == nullptr;
   return true;
 }
 
@@ -240,19 +265,18 @@ void Report::edit_entries(const LineIndex& lines, const std::vector<Entry*>& ent
   std::vector<yaml::BlockLines::Obsolete> comments;
   std::size_t moves = 0;
   for (Entry* entry : entries) {
-    const auto& [words, hint, fix, move, shows_secrets, is_obsolete, new_entry, paths, detail,
-                 is_unexplained, impact, offending_value] = entry->repair;
-    if (!entry->repair.edits_entries()) continue;
+    const Message& repair = entry->repair;
+    if (!repair.edits_entries()) continue;
     if (!blocks) blocks.emplace(lines);
     Diagnostic& found = entry->what;
-    if (move && ++moves <= max_moves(max_diagnostics_, lines))
-      set_edits(yaml::move_entry(lines, *blocks, found.position, *move), found);
-    for (Edit& edit : found.edits) edit.may_have_secrets = shows_secrets;
-    if (!new_entry.empty())
-      set_edits(yaml::add_entry(lines, *blocks, found.position, new_entry), found);
-    if (!is_obsolete || !found.edits.empty()) continue;
+    if (repair.move && ++moves <= max_moves(max_diagnostics_, lines))
+      set_edits(yaml::move_entry(lines, *blocks, found.position, *repair.move), found);
+    for (Edit& edit : found.edits) edit.may_have_secrets = repair.shows_secrets;
+    if (!repair.new_entry.empty())
+      set_edits(yaml::add_entry(lines, *blocks, found.position, repair.new_entry), found);
+    if (!repair.is_obsolete || !found.edits.empty()) continue;
     obsolete.push_back(&found);
-    comments.push_back({found.position, hint});
+    comments.push_back({found.position, repair.hint});
   }
   if (comments.empty()) return;
   auto edits = blocks->comment_out(comments);
@@ -277,11 +301,7 @@ void Report::finish(std::span<const std::string_view> parts, FileResult& result)
   if (!std::ranges::is_sorted(kept, {}, place)) std::ranges::stable_sort(kept, {}, place);
   result.diagnostics.reserve(kept.size());
   for (Diagnostic* found : kept) {
-    redact(found->message);
-    redact(found->hint);
-    // A key may hold a credential, too: "password:hunter2" lacks a blank. Paths are compared later,
-    // so they are not cut.
-    redact(found->path, found->path.size());
+    redact_texts(*found);
     result.diagnostics.push_back(std::move(*found));
   }
   result.more_diagnostics = more_ + entries_.size() - kept.size();

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "tempo/findings/path.hpp"
+#include "tempo/findings/quoting.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -48,12 +49,21 @@ struct Message {
   bool is_unexplained = false;
   std::optional<Impact> impact = std::nullopt;  // in place of that in the code's row
   std::string offending_value = {};             // as in Diagnostic
+  bool names_tenant = false;                    // as in Diagnostic
+  std::vector<std::string> quoted_values = {};  // as in Diagnostic
 
   // For a hint that quotes these fields of tempo.yaml with their whole paths. An empty path is
   // none.
   [[nodiscard]] Message about(std::initializer_list<std::string_view> paths) && {
     for (const std::string_view path : paths)
       if (!path.empty()) hint_paths.emplace_back(path);
+    return std::move(*this);
+  }
+  // For a message that has quoted_excerpt() or quoted_or_redacted() of these values of the file.
+  [[nodiscard]] Message quoting(std::initializer_list<std::string_view> values) &&;
+  // For a message that has quoted_excerpt() of its tenant's name.
+  [[nodiscard]] Message naming(std::string_view tenant) && {
+    names_tenant = is_quoted_in_full(tenant);
     return std::move(*this);
   }
   [[nodiscard]] Message with(Impact of_case) && {
@@ -159,6 +169,7 @@ class Report {
   std::optional<Version> judged_as_;  // if this Tempo may be a later one
   bool may_reject_ = false;           // `judged_as_` does, by a rule that may have been relaxed
   bool may_stop_ = false;
+  bool is_newer_ = false;  // an unknown minor release may run differently, so no outage is certain
   VersionNotes versions_;
   std::size_t more_ = 0;
   std::size_t errors_ = 0;

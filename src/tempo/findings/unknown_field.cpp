@@ -247,7 +247,8 @@ UnknownField explain_unknown(const UnknownKey& key) {
   if (const auto* retired = find_retired_field(name))
     return {code::overrides_field_of_other_version,
             [&key, retired] { return retired_message(key, *retired); }};
-  const auto as_unknown = [&key] { return unknown_message(key); };
+  // A name that lacks its colon looks like a value in its line.
+  const auto as_unknown = [&key] { return unknown_message(key).quoting({key.name()}); };
   if (is_slip(key)) return {code::overrides_unknown_field, as_unknown};
   auto fields = schema.has_name(name) ? fields_named(key) : FieldSpecs();
   if (const auto* setting = find_config_setting(key.section.path, name))

@@ -246,7 +246,8 @@ std::optional<yaml::ScalarFix> value_fix(const FieldSpec& spec, GoNode found) {
 Message wrong_type_message(const FieldSpec& spec, Part part, GoNode found) {
   const bool item = part == Part::item;
   const auto name = spec.name.empty() ? std::string("a tenant") : quoted_excerpt(spec.name);
-  Message words;
+  const bool quotes_value = found.kind() == NodeKind::scalar && may_show(spec, found);
+  Message words = Message().quoting({quotes_value ? found.text() : ""});
   words.message = item ? "each value of " + name + " must be " : name + " must be ";
   words.message += item ? words_for(spec.type).item : words_for(spec.type).wanted;
   words.message += ", not " + found_words(spec, found);

@@ -29,7 +29,20 @@ constexpr std::string_view root_key = "overrides";
 constexpr std::uint64_t for_tenant_node = 900;
 constexpr std::uint64_t for_tenant = 4000;
 
-std::string root_hint(std::string_view name, GoNode value) {
+// True for a mapping of tenants. One tenant's entry has sections and limits as its keys instead.
+bool holds_tenants(GoNode value) {
+  if (value.kind() != NodeKind::mapping || value.size() == 0) return false;
+  const auto& schema = Schema::compiled_in();
+  const auto is_field = [&](GoNode key) {
+    return schema.scoped().child(key.as_string()) != nullptr ||
+           schema.legacy().child(key.as_string()) != nullptr;
+  };
+  const auto first = value.entry(0);
+  return !is_field(first.key) && first.value.kind() == NodeKind::mapping &&
+         (first.value.size() == 0 || is_field(first.value.entry(0).key));
+}
+
+std::string root_hint(GoNode root, std::string_view name, GoNode value) {
   constexpr std::array<std::string_view, 1> known = {root_key};
   const auto& schema = Schema::compiled_in();
   if (name == "defaults")
@@ -40,6 +53,9 @@ std::string root_hint(std::string_view name, GoNode value) {
   if (const auto nearest = nearest_name(name, known))
     return "did you mean '" + std::string(*nearest) + "'?";
   if (is_config_section(name)) return "this looks like a tempo.yaml: use check --config";
+  if (holds_tenants(value) || name == "tenants")
+    return root.size() == 1 ? "rename it to overrides:"
+                            : "move its tenants under overrides:, and remove this key";
   return value.kind() == NodeKind::mapping ? "if it is a tenant, put it under overrides:"
                                            : "the only key of this file is overrides:";
 }
@@ -55,7 +71,7 @@ std::optional<yaml::ScalarFix> root_fix(GoNode root, GoNode key, GoNode value) {
 void refuse_root_key(GoNode root, GoNode key, GoNode value, Report& report) {
   report.add(code::overrides_unknown_field, position_of(key), Path{.name = key.as_string()}, [&] {
     return Message{"unknown key " + quoted_excerpt(key.as_string()) + " next to overrides",
-                   root_hint(key.as_string(), value), root_fix(root, key, value)};
+                   root_hint(root, key.as_string(), value), root_fix(root, key, value)};
   });
 }
 
@@ -110,7 +126,11 @@ void refuse_duplicate(Report& report, GoNode key, const Path& path) {
   const auto position = position_of(key);
   // If the keys are equal as written, the yaml room has already reported them.
   if (report.locate(code::overrides_duplicate_key, position, path)) return;
-  report.add(code::overrides_duplicate_key, position, path, [&] { return duplicate_message(key); });
+  report.add(code::overrides_duplicate_key, position, path, [&] {
+    Message words = duplicate_message(key);
+    words.names_tenant = path.parent == nullptr;
+    return words;
+  });
 }
 
 void refuse_structure(Report& report, const Fault& fault, const Path& path) {

@@ -21,7 +21,8 @@ void check_rewriting(yaml::GoNode key, Report& report, const Path& path) {
     return Message{"YAML turns the unquoted key " + quoted_excerpt(written) + " into the tenant " +
                        quoted_excerpt(key.as_string()),
                    "quote it: \"" + std::string(written) + "\"",
-                   yaml::ScalarFix{std::string(written), "\"" + std::string(written) + "\""}};
+                   yaml::ScalarFix{std::string(written), "\"" + std::string(written) + "\""}}
+        .naming(key.as_string());
   });
 }
 
@@ -35,7 +36,8 @@ void check_id(yaml::GoNode key, yaml::GoNode block, Report& report, const Path& 
       path, [&] {
         if (name == "overrides" && holds_tenants(block))
           return Message{"'overrides' is a tenant here: the tenants are one level too deep",
-                         "remove this line, and indent the tenants one level less"};
+                         "remove this line, and indent the tenants one level less"}
+              .naming(name);
         return Message{
             explain(*fault, name),
             reserved
@@ -50,7 +52,8 @@ void check_wildcard(yaml::GoNode key, Report& report, const Path& path) {
   report.add(code::overrides_glob_tenant, position_of(key), path, [&] {
     return Message{
         quoted_excerpt(name) + " is not a pattern: Tempo matches the names of tenants exactly",
-        "list each tenant, or write \"*\" for all tenants that are not listed"};
+        "list each tenant, or write \"*\" for all tenants that are not listed"}
+        .naming(name);
   });
 }
 
@@ -61,7 +64,8 @@ void check_level(yaml::GoNode key, yaml::GoNode block, Report& report, const Pat
     report.add(code::overrides_tenant_named_defaults, position_of(key), path, [&] {
       return Message{quoted_excerpt(name) + " is a tenant here, not the default limits",
                      "set defaults in tempo.yaml under overrides:, or write \"*\" for all tenants "
-                     "that are not listed"};
+                     "that are not listed"}
+          .naming(name);
     });
     return;
   }
@@ -72,7 +76,8 @@ void check_level(yaml::GoNode key, yaml::GoNode block, Report& report, const Pat
   report.add(code::overrides_tenant_named_field, position_of(key), path, [&] {
     return Message{
         quoted_excerpt(name) + " is a tenant here, not a field: a level is missing above it",
-        "move it below a tenant's name, as in 'overrides.team-a." + std::string(name) + "'"};
+        "move it below a tenant's name, as in 'overrides.team-a." + std::string(name) + "'"}
+        .naming(name);
   });
 }
 

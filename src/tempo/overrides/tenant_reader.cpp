@@ -1,6 +1,5 @@
 // Has each tenant of a file decoded, and checks it as a whole: its format, and what it lacks.
 #include <algorithm>
-#include <array>
 #include <string>
 #include <utility>
 
@@ -10,11 +9,12 @@
 #include "tempo/overrides/decoded_tenant.hpp"
 #include "tempo/overrides/file_checks.hpp"
 #include "tempo/overrides/tenant_values.hpp"
+#include "tempo/rules/rate_limits.hpp"
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
-#include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
@@ -23,22 +23,10 @@ namespace {
 using yaml::GoNode;
 using yaml::NodeKind;
 
-// The limits that refuse every span of a tenant while they are 0.
-const std::array<const FieldSpec*, 2>& required_rate_limits() {
-  static const std::array specs = {Schema::compiled_in().find("ingestion.rate_limit_bytes"),
-                                   Schema::compiled_in().find("ingestion.burst_size_bytes")};
-  return specs;
-}
-
 // "a is", "a and b are".
 std::string subject_of(const std::vector<const FieldSpec*>& limits) {
   const std::string first(limits.front()->name);
   return first + (limits.size() == 1 ? " is" : " and " + std::string(limits.back()->name) + " are");
-}
-
-std::string_view default_of(const FieldSpec& limit, Version version) {
-  const auto path = std::string(defaults_prefix).append(limit.path);
-  return config_fields().find(path, version)->default_value;
 }
 
 // The key with this name in a mapping, else `otherwise`.
@@ -97,8 +85,8 @@ class TenantReader {
   void check_reference(GoNode block, const Path& path);
   void check_format(const Tenant& tenant, const Path& path);
   void check_rate_limit(const RawTenant& raw, const Tenant& tenant, const Path& path);
-  [[nodiscard]] std::string rate_limit_hint(const std::vector<const FieldSpec*>& missing,
-                                            bool has_section) const;
+  [[nodiscard]] std::string rate_limit_hint(const std::vector<const FieldSpec*>& missing) const;
+  [[nodiscard]] const FieldSpec* stray_flat_field() const;
   [[nodiscard]] std::string left_out_fields(const Tenant& tenant) const;
   [[nodiscard]] bool is_reported(GoNode block, const FieldSpec& spec) const {
     return decoded_.mentions(spec) || is_written_otherwise(block, spec);
@@ -133,15 +121,15 @@ void TenantReader::read(const RawTenant& raw, Tenant& tenant) {
   }
   if (raw.is_marked) check_reference(raw.block, path);
   decoded_.decode(raw, path, tenant);
-  if (!raw.is_emptied) add_values(decoded_.values(), settings_, tenant, report_);
+  if (!raw.is_emptied) add_values(decoded_.values(), settings_, LimitsOf::tenant, tenant, report_);
   if (!is_cut_short()) check_whole(raw, tenant, path);
 }
 
 void TenantReader::check_whole(const RawTenant& raw, const Tenant& tenant, const Path& path) {
   if (!raw.is_emptied) check_rate_limit(raw, tenant, path);
   const bool is_flat = decoded_.flat_key() && file_.is_flat();
-  check_fatal_pairs(tenant, settings_.version, is_flat ? Format::legacy : Format::scoped, path,
-                    report_);
+  check_fatal_pairs(tenant, settings_.version, is_flat ? Format::legacy : Format::scoped,
+                    LimitsOf::tenant, path, report_);
   check_format(tenant, path);
 }
 
@@ -150,7 +138,8 @@ void TenantReader::check_reference(GoNode block, const Path& path) {
     return Message{
         "tenant " + quoted_excerpt(path.text()) +
             " is only a ${...} variable: if it expands to nothing, running pods would crash",
-        "write the tenant's fields here, and use variables only for their values"};
+        "write the tenant's fields here, and use variables only for their values"}
+        .naming(path.text());
   });
 }
 
@@ -163,10 +152,11 @@ void TenantReader::check_null(GoNode key, const Path& path) {
   FindingInfo info = code::overrides_null_tenant;
   if (is_loaded) info.effect = Effect::fatal_later;
   report_.add(info, position_of(key), path, [&] {
-    return Message{
-        "tenant " + quoted_excerpt(key.as_string()) + " is empty: running pods would crash " +
-            (is_loaded ? "at the next scrape of /metrics" : "when they reload this"),
-        "add limits or remove the line; `{}` does not help: every span would be refused"};
+    return Message{"tenant " + quoted_excerpt(key.as_string()) +
+                       " is empty: running pods would crash " +
+                       (is_loaded ? "at the next scrape of /metrics" : "when they reload this"),
+                   "add limits or remove the line; `{}` does not help: every span would be refused"}
+        .naming(key.as_string());
   });
 }
 
@@ -179,6 +169,16 @@ std::string TenantReader::left_out_fields(const Tenant& tenant) const {
   return names;
 }
 
+// Returns the tenant's only field with a flat name, if the file also has scoped fields, or null.
+const FieldSpec* TenantReader::stray_flat_field() const {
+  const auto is_flat = [](const WrittenValue& value) { return value.spec->is_flat; };
+  const auto& values = decoded_.values();
+  if (file_.format() != FileFormat::mixed || std::ranges::count_if(values, is_flat) != 1)
+    return nullptr;
+  const FieldSpec* spec = std::ranges::find_if(values, is_flat)->spec;
+  return spec->name == decoded_.flat_key().as_string() ? spec : nullptr;
+}
+
 // Tempo reads a file in one format. 3.0 refuses the legacy one unless it is enabled.
 void TenantReader::check_format(const Tenant& tenant, const Path& path) {
   const auto key = decoded_.flat_key();
@@ -189,6 +189,7 @@ void TenantReader::check_format(const Tenant& tenant, const Path& path) {
   };
   const auto version = std::string(to_string(settings_.version));
   const auto pasteable = [&] {
+    if (const FieldSpec* stray = stray_flat_field()) return move_hint(stray->name, stray->path);
     const auto unread = left_out_fields(tenant);
     // Nothing but the name would be `{}`, which refuses every span.
     if (!unread.empty() || tenant.fields.empty())
@@ -219,31 +220,13 @@ void TenantReader::check_format(const Tenant& tenant, const Path& path) {
   });
 }
 
-// What to write: the section as a whole, or what it lacks.
-std::string TenantReader::rate_limit_hint(const std::vector<const FieldSpec*>& missing,
-                                          bool has_section) const {
+// It names no value, because only the policy's rules know the defaults and the allowed values.
+std::string TenantReader::rate_limit_hint(const std::vector<const FieldSpec*>& missing) const {
   const bool is_flat = file_.is_flat() && !legacy_refused();
-  const bool is_whole = missing.size() == 2 && !has_section && !is_flat;
-  std::string fields;
-  for (const auto* spec : missing) {
-    if (!fields.empty()) fields += is_whole ? ", " : " and ";
-    fields += std::string(is_flat ? spec->legacy_path : spec->name) + ": ";
-    fields += default_of(*spec, settings_.version);
-  }
-  if (is_whole) return "write, for example, ingestion: {" + fields + "}";
-  return "write, for example, " + fields + (is_flat ? "" : " in 'ingestion'");
-}
-
-bool is_positive(const Field* field) {
-  return field != nullptr && std::get<std::int64_t>(field->value.value) > 0;
-}
-
-// A negative number stops the tenant too, but it is usually meant as "unlimited".
-bool is_stopped_on_purpose(const Tenant& tenant) {
-  return std::ranges::any_of(required_rate_limits(), [&](const FieldSpec* spec) {
-    const Field* field = tenant.field(spec->path);
-    return field != nullptr && field->value.text == "0";
-  });
+  std::vector<std::string> names;
+  for (const auto* spec : missing)
+    names.push_back(in_quotes(is_flat ? spec->legacy_path : spec->path));
+  return "set " + joined(names, " and ") + " above 0";
 }
 
 // Such a block stops the tenants that have none of their own.
@@ -257,13 +240,11 @@ bool is_closed_wildcard(const Tenant& tenant) {
 
 std::string why_spans_are_refused(const Tenant& tenant,
                                   const std::vector<const FieldSpec*>& missing) {
-  // The bucket starts full, and only the rate refills it.
-  const bool has_burst = is_positive(tenant.field(required_rate_limits()[1]->path));
+  const bool has_burst = is_positive(tenant.field(burst_size_path));
   const bool has_zero = std::ranges::any_of(
       missing, [&](const FieldSpec* spec) { return tenant.field(spec->path) != nullptr; });
-  return subject_of(missing) + (has_zero ? " not above 0" : " not set") +
-         ", so Tempo would refuse every span" + (has_burst ? " once the burst is used up" : "") +
-         "; tenants do not inherit defaults";
+  return subject_of(missing) + (has_zero ? " not above 0" : " not set") + ", so " +
+         describe_refusal(has_burst) + "; tenants do not inherit defaults";
 }
 
 // A tenant replaces the defaults as a whole: a rate limit that is not set is 0.
@@ -288,7 +269,7 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
     return Message{why_spans_are_refused(tenant, missing),
                    stops_others
                        ? "give each tenant that may send spans an entry of its own, with a rate"
-                       : rate_limit_hint(missing, section != raw.key)}
+                       : rate_limit_hint(missing)}
         .with(outage_if(!is_stopped_on_purpose(tenant)));
   };
   report_.add(code::overrides_no_rate_limit, position, path, words);

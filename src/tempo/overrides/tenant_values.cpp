@@ -18,8 +18,12 @@ using yaml::NodeKind;
 
 class TenantValues {
  public:
-  TenantValues(const OverridesSettings& settings, Tenant& tenant, Report& report)
-      : settings_(settings), tenant_(tenant), report_(report), path_{.name = tenant.name} {}
+  TenantValues(const OverridesSettings& settings, LimitsOf whose, Tenant& tenant, Report& report)
+      : settings_(settings),
+        whose_(whose),
+        tenant_(tenant),
+        report_(report),
+        path_{.name = tenant.name} {}
 
   void add(const WrittenValue& written) {
     const FieldSpec& spec = *written.spec;
@@ -36,8 +40,8 @@ class TenantValues {
   void add_checked(const WrittenValue& written, FieldValue&& value) {
     const FieldSpec& spec = *written.spec;
     const Path path = path_.below(spec.is_flat ? spec.name : spec.path);
-    const Reading reading{settings_,    report_, tenant_.name,  path,
-                          written.node, value,   written.before};
+    const Reading reading{settings_,    report_, tenant_.name,   path,
+                          written.node, value,   written.before, whose_};
     check_number(spec, reading);
     check_rules(spec, reading);
     value.has_placeholder = settings_.expand_env && has_open_item(written.node);
@@ -74,6 +78,7 @@ class TenantValues {
   }
 
   const OverridesSettings& settings_;
+  LimitsOf whose_;
   Tenant& tenant_;
   Report& report_;
   Path path_;
@@ -90,9 +95,9 @@ Field placeholder(std::string_view path, GoNode node) {
 }
 
 void add_values(std::span<const WrittenValue> values, const OverridesSettings& settings,
-                Tenant& tenant, Report& report) {
+                LimitsOf whose, Tenant& tenant, Report& report) {
   tenant.fields.reserve(values.size());
-  TenantValues typed(settings, tenant, report);
+  TenantValues typed(settings, whose, tenant, report);
   for (const auto& value : values)
     if (!settings.yaml.effort->is_spent()) typed.add(value);
 }

@@ -8,6 +8,7 @@
 
 #include "tempo/findings/report.hpp"
 #include "tempo/schema/schema.hpp"
+#include "tempo_admission/tempo/scoped_edit.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
@@ -25,8 +26,9 @@ struct WrittenValue {
 // A key or value with ${NAME}, for Tenant::placeholders. Within a list, the path is the list's.
 [[nodiscard]] Field placeholder(std::string_view path, yaml::GoNode node);
 
-// Adds the values to the tenant, in their order; those of the wrong type are left out.
+// Adds the values to the tenant, in their order; those of the wrong type are left out. The
+// paths of findings start with the tenant's name.
 void add_values(std::span<const WrittenValue> values, const OverridesSettings& settings,
-                Tenant& tenant, Report& report);
+                LimitsOf whose, Tenant& tenant, Report& report);
 
 }  // namespace tempo_admission::tempo

@@ -42,13 +42,13 @@ struct ColumnEntry {
   ColumnPart scope = part_of(entries, "scope");
 
   // Reported at the value, or at the column if the value is missing. A list or a mapping has
-  // already been reported as a wrong type.
+  // already been reported as a wrong type. The message quotes the value.
   void refuse(const ColumnPart& part, std::string_view field, const std::string& message,
               const std::string& hint) const {
     if (part.node && part.node.kind() != NodeKind::scalar) return;
     const auto position = position_of(part.node ? part.node : node);
     refuse_since(Version::v3_0, code::overrides_dedicated_column, reading, position,
-                 path.below(field), [&] { return Message{message, hint}; });
+                 path.below(field), [&] { return Message{message, hint}.quoting({part.text}); });
   }
 };
 
@@ -116,7 +116,8 @@ void count_column(const ColumnEntry& column, Counts& counts) {
       code::overrides_too_many_dedicated_columns, position_of(column.node), column.path, [&] {
         return Message{"too many " + given(column.type) + " columns: Tempo stores at most " +
                            std::to_string(most) + " in scope " + given(column.scope),
-                       "keep the ones that are queried most"};
+                       "keep the ones that are queried most"}
+            .quoting({column.type.text, column.scope.text});
       });
 }
 

@@ -83,8 +83,8 @@ constexpr std::size_t trace_id_characters = 32;
 constexpr std::size_t max_label_characters = 128 - trace_id_characters;
 
 // The same file passes them to NewHistogram(), which panics unless each is larger than the one
-// before. Before 2.9 it does so for native histograms alone, too. Since 2.10 such a file does not
-// load.
+// before. Before 2.9 it does so for native histograms alone, too. Since 2.10 it refuses such a
+// tenant, but still loads such defaults.
 constexpr std::array<std::string_view, 2> classic_buckets = {
     "metrics_generator.processor.service_graphs.histogram_buckets",
     "metrics_generator.processor.span_metrics.histogram_buckets"};
@@ -134,7 +134,17 @@ Message fatal_words(const FatalValue& fatal, const FieldValue& value) {
   return {value.text + " " + std::string(fatal.consequence), std::string(fatal.hint)};
 }
 
-std::vector<FatalField> fatal_pairs(const Tenant& tenant, Version version, VersionNotes& notes) {
+VersionSet versions_loading_unsorted_buckets(LimitsOf whose) {
+  return whose == LimitsOf::defaults ? VersionSet::all() : VersionSet::before(Version::v2_10);
+}
+
+struct FatalField {
+  std::string_view path;  // scoped; a literal
+  Message words;
+};
+
+std::vector<FatalField> fatal_pairs(const Tenant& tenant, Version version, LimitsOf whose,
+                                    VersionNotes& notes) {
   std::vector<FatalField> found;
   const auto* mode = value_of<std::string>(tenant, histogram_mode);
   if (mode == nullptr || (*mode != "both" && *mode != "native")) return found;
@@ -144,10 +154,12 @@ std::vector<FatalField> fatal_pairs(const Tenant& tenant, Version version, Versi
       (both || notes.stops(version, VersionSet::before(Version::v3_0))))
     found.push_back(
         {trace_id_label,
-         {quoted_excerpt(*label) + " would make the metrics-generator panic: "
-                                   "native histograms do not accept this label",
-          "write at most 96 characters that do not start with __, for example traceID"}});
-  const auto unchecked = VersionSet::before(both ? Version::v2_10 : Version::v2_9);
+         Message{quoted_excerpt(*label) + " would make the metrics-generator panic: "
+                                          "native histograms do not accept this label",
+                 "write at most 96 characters that do not start with __, for example traceID"}
+             .quoting({*label})});
+  const auto unchecked =
+      both ? versions_loading_unsorted_buckets(whose) : VersionSet::before(Version::v2_9);
   for (const auto path : classic_buckets) {
     if (!is_unsorted(tenant, path) || !notes.stops(version, unchecked)) continue;
     found.push_back(
@@ -162,38 +174,31 @@ std::vector<FatalField> fatal_pairs(const Tenant& tenant, Version version, Versi
 
 }  // namespace
 
-const std::vector<std::string_view>& fatal_paths() {
-  static const auto all = [] {
-    std::vector paths = {histogram_mode, trace_id_label, classic_buckets[0], classic_buckets[1]};
-    for (const auto& row : fatal_values)
-      if (std::ranges::find(paths, row.path) == paths.end()) paths.push_back(row.path);
-    return paths;
-  }();
-  return all;
-}
-
-std::vector<FatalField> fatal_fields(const Tenant& tenant, Version version, VersionNotes& notes) {
-  auto found = fatal_pairs(tenant, version, notes);
-  for (const auto& field : tenant.fields)
-    if (const auto* fatal = find_fatal(field.path, field.value))
-      found.push_back({fatal->path, fatal_words(*fatal, field.value)});
-  return found;
+void report_fatal(LimitsOf whose, const Message& words, Position position, const Path& path,
+                  Report& report) {
+  if (whose == LimitsOf::tenant)
+    return report.add(code::overrides_fatal_value, position, path, [&] { return words; });
+  report.add(code::config_fatal_default, position, path, [&] {
+    return Message{.message = "once a tenant uses it, " + words.message,
+                   .hint = words.hint,
+                   .quoted_values = words.quoted_values};
+  });
 }
 
 bool check_fatal_value(std::string_view path, const Reading& reading) {
   const auto* fatal = find_fatal(path, reading.value);
   if (fatal == nullptr) return false;
-  reading.report.add(code::overrides_fatal_value, reading.value.position, reading.path,
-                     [&] { return fatal_words(*fatal, reading.value); });
+  report_fatal(reading.whose, fatal_words(*fatal, reading.value), reading.value.position,
+               reading.path, reading.report);
   return true;
 }
 
-void check_fatal_pairs(const Tenant& tenant, Version version, Format format,
+void check_fatal_pairs(const Tenant& tenant, Version version, Format format, LimitsOf whose,
                        const Path& tenant_path, Report& report) {
-  for (const auto& fatal : fatal_pairs(tenant, version, report.versions())) {
+  for (const auto& fatal : fatal_pairs(tenant, version, whose, report.versions())) {
     const auto written = name_in(format, *Schema::compiled_in().find(fatal.path));
-    report.add(code::overrides_fatal_value, tenant.field(fatal.path)->value.position,
-               tenant_path.below(written), [&] { return fatal.words; });
+    report_fatal(whose, fatal.words, tenant.field(fatal.path)->value.position,
+                 tenant_path.below(written), report);
   }
 }
 

@@ -69,11 +69,11 @@ class PolicyCheck {
   }
 
  private:
-  void warn(GoNode at, const Path& path, const std::string& message,
-            const std::string& hint) const {
+  void warn(GoNode at, const Path& path, const std::string& message, const std::string& hint,
+            std::string_view quoted_value = {}) const {
     if (has_env_reference(at)) return;
     reading_.report.add(code::overrides_filter_policy, position_of(at), path,
-                        [&] { return Message{message, hint}; });
+                        [&] { return Message{message, hint}.quoting({quoted_value}); });
   }
 
   void check_match(GoNode match, const Path& path) const {
@@ -100,7 +100,7 @@ class PolicyCheck {
     if (!intrinsic && !is_scoped(name))
       warn(key ? key : attribute, path.below("key"),
            "a filter policy cannot match on " + quoted_excerpt(name),
-           "write span.NAME or resource.NAME, or one of kind, name and status");
+           "write span.NAME or resource.NAME, or one of kind, name and status", name);
     if (type == MatchType::regex)
       check_regex(value ? value : attribute, path.below("value"));
     else if (intrinsic)
@@ -113,8 +113,10 @@ class PolicyCheck {
     const auto name = text_of(key);
     const std::string intrinsic(name.substr(scope.size()));
     reading_.report.add(code::overrides_filter_intrinsic, position_of(key), path, [&] {
-      Message words{quoted_excerpt(name) + " is an attribute, not the " + intrinsic + " of a span",
-                    "write key: " + intrinsic};
+      Message words =
+          Message{quoted_excerpt(name) + " is an attribute, not the " + intrinsic + " of a span",
+                  "write key: " + intrinsic}
+              .quoting({name});
       if (suits_intrinsic(intrinsic, text_of(value), type))
         words.fix = yaml::ScalarFix{std::string(key.source().text()), intrinsic};
       else
@@ -153,10 +155,10 @@ class PolicyCheck {
     const auto text = text_of(value);
     if (name.ends_with("kind") && !is_one_of(text, span_kinds))
       warn(value, path, quoted_excerpt(text) + " is not a span kind",
-           "write a kind such as SPAN_KIND_SERVER");
+           "write a kind such as SPAN_KIND_SERVER", text);
     if (name.ends_with("status") && !is_one_of(text, span_statuses))
       warn(value, path, quoted_excerpt(text) + " is not a span status",
-           "write STATUS_CODE_UNSET, STATUS_CODE_OK or STATUS_CODE_ERROR");
+           "write STATUS_CODE_UNSET, STATUS_CODE_OK or STATUS_CODE_ERROR", text);
   }
 
   const Reading& reading_;

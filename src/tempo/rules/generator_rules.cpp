@@ -82,8 +82,9 @@ void check_processors(const Reading& reading) {
     const auto item = reading.node.item(i);
     if ((known != processors.end() && reading.is_among(known->versions)) || has_env_reference(item))
       continue;
-    reading.report.add(code::overrides_unknown_processor, position_of(item), reading.path.at(i),
-                       [&] { return processor_words(names[i], reading.settings.version); });
+    reading.report.add(
+        code::overrides_unknown_processor, position_of(item), reading.path.at(i),
+        [&] { return processor_words(names[i], reading.settings.version).quoting({names[i]}); });
   }
 }
 
@@ -124,7 +125,8 @@ void check_label_name(const Reading& reading) {
       return Message{"this is not a valid Prometheus label or metric name",
                      "write letters, digits and '_'"};
     return Message{quoted_excerpt(name) + " is not a valid Prometheus label or metric name",
-                   "write " + sanitized_label(name), yaml::ScalarFix{name, sanitized_label(name)}};
+                   "write " + sanitized_label(name), yaml::ScalarFix{name, sanitized_label(name)}}
+        .quoting({name});
   });
 }
 

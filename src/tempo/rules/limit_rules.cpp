@@ -19,29 +19,37 @@ void warn(const Reading& reading, const FindingInfo& code, std::string_view mess
                      [&] { return Message{std::string(message), std::string(hint)}; });
 }
 
+std::string affected_tenants(const Reading& reading) {
+  return reading.is_default() ? "tenants without an entry" : "this tenant";
+}
+
 void check_query_hints(const Reading& reading) {
   if (!std::get<bool>(reading.value.value)) return;
   warn(reading, code::overrides_dangerous_switch,
-       "unsafe_query_hints lets every query of this tenant change how Tempo executes it",
+       "unsafe_query_hints lets every query of " + affected_tenants(reading) +
+           " change how Tempo executes it",
        "turn it on only while debugging");
 }
 
 void check_compaction_disabled(const Reading& reading) {
   if (!std::get<bool>(reading.value.value)) return;
   warn(reading, code::overrides_dangerous_switch,
-       "compaction_disabled leaves this tenant with many small blocks, which slow down queries",
+       "compaction_disabled leaves " + affected_tenants(reading) +
+           " with many small blocks, which slow down queries",
        "use it only during a migration, and remove it afterwards");
 }
 
 void check_artificial_delay(const Reading& reading) {
   if (std::get<std::int64_t>(reading.value.value) <= max_artificial_delay) return;
   warn(reading, code::overrides_dangerous_switch,
-       "artificial_delay delays every push of this tenant by " + reading.value.text,
+       "artificial_delay delays every push of " + affected_tenants(reading) + " by " +
+           reading.value.text,
        "keep it to a few seconds: collectors time out and retry");
 }
 
 // Tempo 2.4 asks the tenant "*" first.
 void check_rate_strategy(const Reading& reading) {
+  if (reading.is_default()) return;
   if (reading.tenant == "*" && reading.is_among(VersionSet::before(Version::v2_5))) return;
   warn(reading, code::overrides_ignored_field,
        "rate_strategy has no effect in a tenant: Tempo reads it only from the defaults",
@@ -49,6 +57,7 @@ void check_rate_strategy(const Reading& reading) {
 }
 
 void check_condition_groups(const Reading& reading) {
+  if (reading.is_default()) return;
   warn(reading, code::overrides_ignored_field,
        "max_condition_groups_per_tag_query has no effect in a tenant: Tempo reads it only from the "
        "defaults",
@@ -65,19 +74,21 @@ void check_global_traces(const Reading& reading) {
 
 void check_forwarders(const Reading& reading) {
   const auto& known = reading.settings.forwarders;
-  if (known.empty()) return;
+  if (known.empty() && !reading.is_default()) return;
   const auto& names = std::get<std::vector<std::string>>(reading.value.value);
   constexpr std::uint64_t for_comparison = 30;  // instructions
   const auto steps = steps_of(names.size() * known.size() * for_comparison);
   if (!reading.settings.yaml.effort->spend(steps, "checking the forwarders")) return;
   for (std::size_t i = 0; i < names.size(); ++i) {
     if (std::find(known.begin(), known.end(), names[i]) != known.end()) continue;
+    if (has_env_reference(reading.node.item(i))) continue;
     reading.report.add(code::overrides_unknown_forwarder, position_of(reading.node.item(i)),
                        reading.path.at(i), [&] {
                          const std::vector<std::string_view> candidates(known.begin(), known.end());
                          return Message{"unknown forwarder " + quoted_excerpt(names[i]),
                                         did_you_mean(names[i], candidates),
-                                        nearest_fix(names[i], candidates)};
+                                        nearest_fix(names[i], candidates)}
+                             .quoting({names[i]});
                        });
   }
 }
@@ -104,6 +115,7 @@ void warn_of_negative(const Reading& reading) {
 
 void check_bare_duration(const Reading& reading) {
   if (!reading.node.is_plain() || reading.value.text == "0s") return;
+  if (reading.is_default() && std::holds_alternative<std::string>(reading.node.value())) return;
   reading.report.add(code::overrides_bare_duration, reading.value.position, reading.path, [&] {
     const auto number = std::string(reading.node.text());
     return Message{
@@ -130,18 +142,6 @@ std::int64_t smallest_span_bytes(std::string_view path) {
   return path.ends_with("max_bytes_per_trace") ? 40 : 0;
 }
 
-}  // namespace
-
-void check_number(const FieldSpec& spec, const Reading& reading) {
-  if (check_fatal_value(spec.path, reading)) return;
-  if (!is_integer(spec.type) && spec.type != FieldType::go_duration) return;
-  if (is_negative(reading.value)) warn_of_negative(reading);
-  if (spec.type == FieldType::go_duration)
-    check_bare_duration(reading);
-  else if (reading.node.as_string() != reading.value.text)
-    check_cut(reading);
-}
-
 // Tempo 3.0.3 answers 429 to a push above the burst. It answers 200 to a trace above its size, and
 // drops the spans.
 void check_size_in_bytes(const Reading& reading) {
@@ -156,6 +156,18 @@ void check_size_in_bytes(const Reading& reading) {
                    "write " + number + "000000 if you mean " + number + " MB"}
         .with(outage_if(fits_no_span && !reading.value.has_placeholder));
   });
+}
+
+}  // namespace
+
+void check_number(const FieldSpec& spec, const Reading& reading) {
+  if (check_fatal_value(spec.path, reading)) return;
+  if (!is_integer(spec.type) && spec.type != FieldType::go_duration) return;
+  if (is_negative(reading.value)) warn_of_negative(reading);
+  // A flat default without a unit is reported as config/bare-duration.
+  const bool is_flat_default = reading.is_default() && spec.is_flat;
+  if (spec.type == FieldType::go_duration && !is_flat_default) check_bare_duration(reading);
+  if (is_integer(spec.type) && reading.node.as_string() != reading.value.text) check_cut(reading);
 }
 
 const std::vector<FieldRule>& limit_rules() {

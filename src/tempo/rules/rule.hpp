@@ -14,6 +14,7 @@
 #include "tempo/schema/schema.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/scoped_edit.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
@@ -30,7 +31,10 @@ struct Reading {
   yaml::GoNode node;
   const FieldValue& value;
   std::span<const yaml::GoNode> before = {};  // what else is merged into the same Go map
+  LimitsOf whose = LimitsOf::tenant;
 
+  // True for a default in tempo.yaml. `tenant` is then the path of the block that holds it.
+  [[nodiscard]] bool is_default() const { return whose == LimitsOf::defaults; }
   // True if the version that reads the file is one of these; see VersionNotes.
   [[nodiscard]] bool is_among(VersionSet versions) const {
     return report.versions().is_among(settings.version, versions);
@@ -40,13 +44,28 @@ struct Reading {
   }
 };
 
+// For what Tempo refuses in a tenant's entry. It never validates its defaults, so a default gets
+// the warning overrides/unchecked-value instead.
+template <class MakeWords>
+void refuse_in_tenant(const FindingInfo& refused, const Reading& reading, Position position,
+                      const Path& path, MakeWords&& make_message) {
+  reading.report.add(reading.is_default() ? code::overrides_unchecked_value : refused, position,
+                     path, [&] {
+                       Message words = make_message();
+                       if (reading.is_default())
+                         words.message += "; Tempo loads its defaults unchecked";
+                       return words;
+                     });
+}
+
 // For what newer versions of Tempo refuse and older ones load unchecked. Reports `refused` if this
 // version is `since` or newer, else the warning overrides/unchecked-value.
 template <class MakeWords>
 void refuse_since(Version since, const FindingInfo& refused, const Reading& reading,
                   Position position, const Path& path, MakeWords&& make_message) {
-  if (reading.is_stopped_in(VersionSet::since(since)))
-    return reading.report.add(refused, position, path, std::forward<MakeWords>(make_message));
+  if (reading.is_default() || reading.is_stopped_in(VersionSet::since(since)))
+    return refuse_in_tenant(refused, reading, position, path,
+                            std::forward<MakeWords>(make_message));
   reading.report.add(code::overrides_unchecked_value, position, path, [&] {
     Message words = make_message();
     words.message += "; Tempo " + std::string(to_string(reading.settings.version)) +
@@ -85,8 +104,6 @@ struct FieldRule {
 
 // For any number: reports fatal values, else negative, truncated, or durations without a unit.
 void check_number(const FieldSpec& spec, const Reading& reading);
-// This is the only one of limit_rules() that holds for the defaults too.
-void check_size_in_bytes(const Reading& reading);
 
 // Runs the rules of the field, looked up by its order in the table. Any thread may call it.
 void check_rules(const FieldSpec& spec, const Reading& reading);
@@ -95,7 +112,7 @@ void check_rules(const FieldSpec& spec, const Reading& reading);
 bool check_fatal_value(std::string_view path, const Reading& reading);
 
 // Reports values that are fatal in combination. Call after all fields of the tenant were read.
-void check_fatal_pairs(const Tenant& tenant, Version version, Format format,
+void check_fatal_pairs(const Tenant& tenant, Version version, Format format, LimitsOf whose,
                        const Path& tenant_path, Report& report);
 
 }  // namespace tempo_admission::tempo

@@ -20,16 +20,20 @@ constexpr int charts_replication_factor = 3;
 void check_shard_size(const Reading& reading) {
   constexpr auto with_ingesters = VersionSet::before(Version::v3_0);
   const auto size = std::get<std::int64_t>(reading.value.value);
-  const auto too_small_for = [&](int replicas) { return size != 0 && size < replicas; };
-  const auto words = [&](int replicas) {
+  const auto too_small_for = [&](int factor) { return size != 0 && size < factor; };
+  const auto words = [&](int factor) {
     return Message{"tenant_shard_size " + reading.value.text +
-                       " is less than a replication factor of " + std::to_string(replicas),
-                   "write 0 (no sharding) or at least " + std::to_string(replicas)};
+                       " is less than a replication factor of " + std::to_string(factor),
+                   "write 0 (no sharding) or at least " + std::to_string(factor)};
   };
-  if (too_small_for(reading.settings.replication_factor) && reading.is_stopped_in(with_ingesters))
-    reading.report.add(code::overrides_tenant_shard_size, reading.value.position, reading.path,
-                       [&] { return words(reading.settings.replication_factor); });
-  else if (too_small_for(charts_replication_factor) && reading.is_among(with_ingesters))
+  // The defaults are in the same file as the replication factor, so it need not be guessed.
+  const int replicas = reading.settings.replication_factor;
+  if (too_small_for(replicas) && (reading.is_default() ? reading.is_among(with_ingesters)
+                                                       : reading.is_stopped_in(with_ingesters)))
+    refuse_in_tenant(code::overrides_tenant_shard_size, reading, reading.value.position,
+                     reading.path, [&] { return words(replicas); });
+  else if (!reading.is_default() && too_small_for(charts_replication_factor) &&
+           reading.is_among(with_ingesters))
     reading.report.add(
         code::overrides_small_tenant_shard_size, reading.value.position, reading.path, [&] {
           auto warning = words(charts_replication_factor);
@@ -42,20 +46,23 @@ void check_shard_size(const Reading& reading) {
 void check_histogram_mode(const Reading& reading) {
   const auto& mode = std::get<std::string>(reading.value.value);
   if (is_one_of(mode, {"", "classic", "native", "both"})) return;
-  reading.report.add(code::overrides_histogram_mode, reading.value.position, reading.path, [&] {
-    return Message{"generate_native_histograms cannot be " + quoted_excerpt(mode),
-                   "write classic, native or both"};
-  });
+  refuse_in_tenant(code::overrides_histogram_mode, reading, reading.value.position, reading.path,
+                   [&] {
+                     return Message{"generate_native_histograms cannot be " + quoted_excerpt(mode),
+                                    "write classic, native or both"}
+                         .quoting({mode});
+                   });
 }
 
 void check_sanitization(const Reading& reading) {
   const auto& mode = std::get<std::string>(reading.value.value);
   if (is_one_of(mode, {"", "dry_run", "enabled"})) return;
-  reading.report.add(code::overrides_span_name_sanitization, reading.value.position, reading.path,
-                     [&] {
-                       return Message{"span_name_sanitization cannot be " + quoted_excerpt(mode),
-                                      "write dry_run or enabled, or remove it"};
-                     });
+  refuse_in_tenant(code::overrides_span_name_sanitization, reading, reading.value.position,
+                   reading.path, [&] {
+                     return Message{"span_name_sanitization cannot be " + quoted_excerpt(mode),
+                                    "write dry_run or enabled, or remove it"}
+                         .quoting({mode});
+                   });
 }
 
 void check_bucket_factor(const Reading& reading) {
@@ -117,15 +124,15 @@ void check_cost_dimensions(const Reading& reading) {
     const auto known = cost_label_of(reading, entry);
     if (!known) continue;
     const auto& label = *known;
-    const auto shown = [&] {
-      const bool may_show = may_repeat(key.as_string()) && may_repeat(entry.value.as_string());
-      return may_show ? quoted_excerpt(label) : "'<redacted>'";
+    const auto may_show = [&] {
+      return may_repeat(key.as_string()) && may_repeat(entry.value.as_string());
     };
+    const auto shown = [&] { return may_show() ? quoted_excerpt(label) : "'<redacted>'"; };
     const auto [first, fresh] = seen.emplace(label, key.as_string());
     const auto refuse = [&](const std::string& message, const std::string& hint) {
       refuse_since(Version::v2_10, code::overrides_cost_attribution_label, reading,
                    position_of(key), reading.path.below(key.as_string()),
-                   [&] { return Message{message, hint}; });
+                   [&] { return Message{message, hint}.quoting({may_show() ? label : ""}); });
     };
     if (!fresh)
       refuse("duplicate label " + shown() + ": from " + quoted_excerpt(key.as_string()) + " and " +

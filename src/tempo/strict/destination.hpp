@@ -47,7 +47,8 @@ struct Fault {
   yaml::GoNode value = {};    // of an unknown field
   std::string message = {};   // where the type says what it takes
   std::string hint = {};
-  bool is_too_long = false;  // of a wrong type: describe it without reading the value
+  std::string_view quoted_value = {};  // if the message repeats the node
+  bool is_too_long = false;            // of a wrong type: describe it without reading the value
 };
 
 // The finding for a fault that concerns YAML and not a field: Fault::Kind::wrong_merge and those

@@ -277,7 +277,8 @@ void StrictReader::ask(ReadOwnType type, Fault::Kind kind, const Slot& slot, GoN
                     .node = refused->node ? refused->node : node,
                     .slot = slot,
                     .message = std::move(refused->message),
-                    .hint = std::move(refused->hint)},
+                    .hint = std::move(refused->hint),
+                    .quoted_value = refused->quoted_value},
                    path);
 }
 

@@ -151,7 +151,7 @@ Diagnostic syntax_fault(const ReaderFault& fault, std::string_view text, Positio
 Diagnostic unreadable_fault(const Unreadable& unreadable, Position position) {
   if (unreadable.reason == Unreadable::Reason::encoding) {
     return diagnostic(code::yaml_encoding, position,
-                      "byte " + hexadecimal("0x%02X", unreadable.value) + " is not valid UTF-8",
+                      "the file has bytes that are not valid UTF-8 or UTF-16",
                       "save the file as UTF-8");
   }
   return diagnostic(

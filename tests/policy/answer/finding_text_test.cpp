@@ -49,8 +49,9 @@ TEST(Describe, RefersToCheckForAHintOfSeveralLines) {
       describe(block, 200).ends_with("wrong; write (printed by tempo-admission check) [a/b]"));
 }
 
-std::string told(const std::string& message, const std::string& hint) {
+std::string told(const std::string& message, const std::string& hint, bool names_tenant = false) {
   Finding of_tenant = finding();
+  of_tenant.what.names_tenant = names_tenant;
   of_tenant.what.tenant_name = "team-a";
   of_tenant.what.message = message;
   of_tenant.what.hint = hint;
@@ -60,7 +61,7 @@ std::string told(const std::string& message, const std::string& hint) {
 TEST(InSentences, NamesTheTenantAndTheFieldOnce) {
   EXPECT_EQ(told("wrong; it would fail", "fix it"),
             "Tenant 'team-a': wrong (overrides.yaml:4:7, in read). It would fail. Fix it.");
-  EXPECT_EQ(told("tenant 'team-a' has no 'read'", "did you forget it?"),
+  EXPECT_EQ(told("tenant 'team-a' has no 'read'", "did you forget it?", /*names_tenant=*/true),
             "Tenant 'team-a' has no 'read' (overrides.yaml:4:7). Did you forget it?");
   EXPECT_EQ(told("already wrong", ""),
             "Tenant 'team-a': already wrong (overrides.yaml:4:7, in read).");

@@ -101,8 +101,11 @@ TEST(Caps, NeverHideAnErrorBehindThoseThatTheRatchetPassesOver) {
     old_faults += "  t" + std::to_string(i) + ": {metrics_generator: {collection_interval: 15}}\n";
   const auto policy = policy_of(rule_text("severity: {overrides/bare-duration: error}\n"));
   const auto before = overrides_map(old_faults);
-  EXPECT_TRUE(validate(policy, update(overrides_map(old_faults + "  u: {}\n"), before)).allowed);
-  const auto added = old_faults + "  u: {metrics_generator: {collection_interval: 15}}\n";
+  const std::string with_rate =
+      "  u: {ingestion: {rate_limit_bytes: 9000000, burst_size_bytes: 9000000}";
+  EXPECT_TRUE(
+      validate(policy, update(overrides_map(old_faults + with_rate + "}\n"), before)).allowed);
+  const auto added = old_faults + with_rate + ", metrics_generator: {collection_interval: 15}}\n";
   EXPECT_FALSE(validate(policy, update(overrides_map(added), before)).allowed);
 }
 

@@ -108,16 +108,15 @@ TEST(DefaultPolicy, HasAReasonForEveryRule) {
 
 using Preset = TableTest<std::string_view>;
 
-TEST_EACH_ROW(Preset, LoadsWithoutAWarningAndOnlyRecommendedEnforcesEverything) {
+TEST_EACH_ROW(Preset, LoadsWithoutAWarningAndEnforcesEverything) {
   const auto loaded = load_policy(*preset(GetParam()));
   ASSERT_TRUE(loaded.has_value());
   EXPECT_TRUE(loaded->warnings.empty());
-  const Mode lowest = GetParam() == "recommended" ? Mode::enforce : Mode::warn;
-  for (const auto& rule : loaded->policy.rules()) {
-    const Mode usual =
-        rule.section == "configs" || rule.name == "operator" ? lowest : Mode::enforce;
-    EXPECT_EQ(rule.mode, rule.name == "http-port-metrics" ? Mode::off : usual) << rule.name;
-  }
+  for (const auto& rule : loaded->policy.rules()) EXPECT_EQ(rule.mode, Mode::enforce) << rule.name;
+}
+
+TEST(Presets, RecommendedIsASecondNameOfTheDefault) {
+  EXPECT_EQ(preset("recommended"), preset("default"));
 }
 
 TEST_EACH_ROW(Preset, JudgesAlikeWhetherItIsLoadedOrExtended) {

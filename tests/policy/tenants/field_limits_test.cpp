@@ -316,7 +316,11 @@ TEST(Placeholders, OfTheTenantsThemselvesAreRefusedAndRatcheted) {
     return overrides_map("overrides:\n  a: {ingestion: {tenant_shard_size: '${X}'}}\n" + more);
   };
   EXPECT_FALSE(validate(policy, create(stored(""))).allowed);
-  EXPECT_TRUE(validate(policy, update(stored("  b: {}\n"), stored(""))).allowed);
+  EXPECT_TRUE(
+      validate(policy,
+               update(stored("  b: {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}\n"),
+                      stored("")))
+          .allowed);
 }
 
 // Writes one decoded number in one of the ways that YAML and Go's decoders have for it.

@@ -25,8 +25,7 @@ constexpr const FindingInfo* an_error = &code::manifest_would_not_start;
 constexpr const FindingInfo* a_warning = &code::change_not_known;
 constexpr const FindingInfo* stops_tempo = &code::configmap_not_gzip;
 
-constexpr const char* lenient = "default";
-constexpr const char* strict = "recommended";
+constexpr const char* usual = "default";
 constexpr const char* raising = "default\nseverity: {change/not-known: error}";
 
 struct Row {
@@ -40,53 +39,48 @@ struct Row {
 };
 
 const auto rows = std::to_array<Row>({
-    {"AnError", lenient, an_error, {}, refuse, refuse},
-    {"AnErrorInWarn", lenient, an_error, {}, warn, warn, Mode::warn},
-    {"AnErrorInAudit", lenient, an_error, {}, record, record, Mode::audit},
-    {"AWarning", strict, a_warning, {}, warn, warn},
+    {"AnError", usual, an_error, {}, refuse, refuse},
+    {"AnErrorInWarn", usual, an_error, {}, warn, warn, Mode::warn},
+    {"AnErrorInAudit", usual, an_error, {}, record, record, Mode::audit},
+    {"AWarning", usual, a_warning, {}, warn, warn},
     {"ARaisedWarning", raising, a_warning, {}, refuse, refuse},
-    {"OfAWorkload", strict, an_error, {workload}, refuse, warn},
-    {"OfAWorkloadWithoutStrictUpdates", lenient, an_error, {workload}, refuse, warn},
-    {"BesideANeighbour", strict, an_error, {neighbour}, refuse, warn},
-    {"BesideAnUnguardedNeighbour", lenient, an_error, {neighbour}, warn, warn},
-    {"BesideANeighbourWhereTheUnknownIsRefused", raising, an_error, {neighbour}, refuse, refuse},
-    {"Incomplete", strict, an_error, {incomplete}, refuse, refuse},
-    {"IncompleteWithoutStrictUpdates", lenient, an_error, {incomplete}, warn, warn},
-    {"Unverifiable", strict, a_warning, {certain_if_strict}, refuse, refuse},
-    {"UnverifiableWithoutStrictUpdates",
-     "recommended\nstrictUpdates: false",
+    {"OfAWorkload", usual, an_error, {workload}, refuse, warn},
+    {"BesideANeighbour", usual, an_error, {neighbour}, refuse, warn},
+    {"Incomplete", usual, an_error, {incomplete}, warn, warn},
+    {"Unverifiable", usual, a_warning, {unverifiable}, refuse, refuse},
+    {"UnverifiableWhateverStrictUpdatesSays",
+     "default\nstrictUpdates: false",
      a_warning,
-     {certain_if_strict},
-     warn,
-     warn},
+     {unverifiable},
+     refuse,
+     refuse},
     {"UnverifiableWhereLossesOnlyWarn",
-     "default\nstrictUpdates: true",
+     "default\nseverity: {change/loses-traces: warning}",
      a_warning,
-     {certain_if_strict},
+     {unverifiable},
      warn,
      warn},
     {"UnverifiableAndLowered",
-     "recommended\nseverity: {change/not-known: warning}",
+     "default\nseverity: {change/not-known: warning}",
      a_warning,
-     {certain_if_strict},
+     {unverifiable},
      warn,
      warn},
-    {"UnverifiableButAnUndo", strict, a_warning, {certain_if_strict, undo}, warn, warn},
-    {"UnreadNeighbour", strict, a_warning, {unread_neighbour}, refuse, warn},
-    {"InOneReading", strict, stops_tempo, {one_reading}, warn, warn},
-    {"Unlabelled", strict, stops_tempo, {unlabelled}, warn, warn},
-    {"UnlabelledInAudit", strict, an_error, {unlabelled}, record, record, Mode::audit},
+    {"UnverifiableButAnUndo", usual, a_warning, {unverifiable, undo}, warn, warn},
+    {"UnreadNeighbour", usual, a_warning, {unread_neighbour}, refuse, warn},
+    {"InOneReading", usual, stops_tempo, {one_reading}, warn, warn},
+    {"Unlabelled", usual, stops_tempo, {unlabelled}, warn, warn},
+    {"UnlabelledInAudit", usual, an_error, {unlabelled}, record, record, Mode::audit},
     {"RaisedAdvice", raising, a_warning, {advice}, warn, warn},
-    {"Old", strict, stops_tempo, {old}, warn, warn},
+    {"Old", usual, stops_tempo, {old}, warn, warn},
     {"OldAndRaised", raising, a_warning, {old}, warn, warn},
     {"NoWorseAndRaised", raising, a_warning, {no_worse}, warn, warn},
-    {"AnErrorThatAnEditKeeps", strict, an_error, {kept_by_edit}, refuse, refuse},
+    {"AnErrorThatAnEditKeeps", usual, an_error, {kept_by_edit}, refuse, refuse},
     {"AnOldAnnotationAndRaised", raising, a_warning, {old_annotation}, warn, warn},
-    {"AnOutage", strict, a_warning, {outage}, refuse, refuse},
-    {"AnOutageWithoutStrictUpdates", lenient, a_warning, {outage}, warn, warn},
-    {"ConfirmedWithoutItsEntry", strict, an_error, {confirmed}, refuse, refuse},
-    {"ProtectsNoPod", strict, an_error, {workload, protects_no_pod}, warn, warn},
-    {"AwaitsItsConfigMap", strict, an_error, {awaits_config_map}, refuse, refuse},
+    {"AnOutage", usual, a_warning, {outage}, refuse, refuse},
+    {"ConfirmedWithoutItsEntry", usual, an_error, {confirmed}, refuse, refuse},
+    {"ProtectsNoPod", usual, an_error, {workload, protects_no_pod}, warn, warn},
+    {"AwaitsItsConfigMap", usual, an_error, {awaits_config_map}, refuse, refuse},
 });
 
 Finding weighed(const Row& row, Write write) {
@@ -110,14 +104,14 @@ TEST(Evidence, MakesAFindingOldByTheSeverityThatThePolicyGivesIt) {
     return weighed({"", policy, a_warning, {evidence}, warn, warn}, Write::stored).what.is_old;
   };
   EXPECT_TRUE(is_old(raising, no_worse));
-  EXPECT_FALSE(is_old(lenient, no_worse));
-  EXPECT_TRUE(is_old(lenient, kept_by_edit));
+  EXPECT_FALSE(is_old(usual, no_worse));
+  EXPECT_TRUE(is_old(usual, kept_by_edit));
   EXPECT_FALSE(is_old(raising, kept_by_edit));
 }
 
 TEST(Evidence, LeavesTemposVerdictToAnOldFindingButNotToAnUncertainOne) {
   const auto still_stops_tempo = [](Evidence evidence) {
-    return weighed({"", strict, stops_tempo, {evidence}, warn, warn}, Write::stored)
+    return weighed({"", usual, stops_tempo, {evidence}, warn, warn}, Write::stored)
         .what.stops_tempo();
   };
   EXPECT_TRUE(still_stops_tempo(old));

@@ -17,9 +17,7 @@ Diagnostic what(std::string code, Severity severity, bool tempo_rejects = false)
 }
 
 std::vector<Finding> closed(TenantFindings& findings) {
-  Decision decision;
-  std::move(findings).close_into(decision);
-  return decision.findings;
+  return std::move(findings).close().findings;
 }
 
 class Cap : public testing::Test {
@@ -109,12 +107,9 @@ TEST_F(Cap, SaysThatAFaultIsOldInFrontOfABlockToPaste) {
   auto old = what("a/e", Severity::error);
   old.hint = "the same:\na: 1\n";
   findings.note("k", old, {Evidence::old});
-  Decision part;
-  part.rules.emplace_back();
-  part.findings = closed(findings);
-  Decision decision;
-  append_part(part, decision);
-  const auto& all = decision.findings;
+  ReviewResult merged;
+  append_rule_result({.hit = {}, .weighed = std::move(findings).close()}, merged);
+  const auto& all = merged.findings;
   EXPECT_EQ(all.front().what.hint, "it was already present before this change; the same:\na: 1\n");
   EXPECT_EQ(all.front().what.severity, Severity::warning);
 }

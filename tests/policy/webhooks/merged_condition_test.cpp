@@ -5,7 +5,6 @@
 #include <string>
 
 #include "policy/review.hpp"
-#include "policy/webhooks/key_condition.hpp"
 #include "policy/webhooks/rule_needs.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
@@ -50,14 +49,6 @@ TEST(MergedCondition, DoesNotSendARuleThatAsksForMore) {
   EXPECT_FALSE(sends_under("selector: {matchLabels: {x: a}}", "selector: {matchLabels: {z: a}}"));
   EXPECT_FALSE(sends_under("selector: {}, names: [a]", "selector: {}, names: [a, b]"));
   EXPECT_FALSE(sends_under("selector: {}, namespaces: [a]", "selector: {}"));
-}
-
-TEST(MergedCondition, OfAnEarlierReleaseIsUnderstood) {
-  const RuleNeeds needs = needs_of_rule("selector: {matchLabels: {x: a}}, namespaces: [one]");
-  const std::string alternative = as_expression(needs.exact);
-  EXPECT_TRUE(merged_condition_sends("(false) ||\n" + alternative, needs));
-  EXPECT_FALSE(
-      merged_condition_sends("(false && (false ||\n" + alternative + " || false))", needs));
 }
 
 }  // namespace

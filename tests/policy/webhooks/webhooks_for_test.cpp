@@ -35,7 +35,7 @@ std::vector<std::string> operations_of(const Webhook& webhook) {
 
 TEST(WebhooksFor, TheDefaultPolicyStartWithThoseByLabel) {
   const auto webhooks = validating_for(default_policy());
-  ASSERT_THAT(webhooks, SizeIs(11));
+  ASSERT_THAT(webhooks, SizeIs(13));
   EXPECT_EQ(webhooks[0].name, "services.tempo-admission.io");
   EXPECT_EQ(webhooks[1].name, "overrides.tempo-admission.io");
   EXPECT_EQ(webhooks[2].name, "tenants.tempo-admission.io");

@@ -82,8 +82,10 @@ class ConfigJudge {
   }
 
   void note(Diagnostic what, bool is_old) {
-    if (what.code == code::overrides_tiny_size.code && what.impact == Impact::outage &&
-        may_be_unused_default(what.path, new_config(), config_map_))
+    if (what.impact == Impact::outage &&
+        is_one_of(what.code,
+                  {code::overrides_tiny_size.code, code::overrides_no_rate_limit.code}) &&
+        may_be_unused_default(tempo::scoped_config_path(what.path), new_config(), config_map_))
       doubt_outage(what);
     findings_.note(text_->key, std::move(what),
                    evidence_if(is_old && config_map_.has_ratchet(), Evidence::old));
@@ -103,7 +105,8 @@ class ConfigJudge {
         what.from_policy || std::ranges::any_of(stored, [&](const Diagnostic& old) {
           return old.code == what.code && old.path == what.path;
         });
-    return was_there && (is_same_text_ || is_unchanged(stored_contents(), contents(), what.path));
+    return was_there && (is_same_text_ || is_unchanged(stored_contents(), contents(),
+                                                       tempo::scoped_config_path(what.path)));
   }
 
   // Requires a stored file.
@@ -182,7 +185,7 @@ class ConfigJudge {
       return;
     if (!config_map_.readings.recorded.emplace(before, after).second) return;
     for (auto& change : changes_between({{before, after}}, {}, FreeText::already_redacted))
-      config_map_.decision.changes.push_back(std::move(change));
+      config_map_.changes.push_back(std::move(change));
   }
 
   // Tempo mounts a ConfigMap by name, and a pod can mount any key of it. So the next update of a

@@ -81,6 +81,7 @@ std::optional<Diagnostic> find_first_violation(const Limit& limit, const tempo::
   check_limits({limit}, entry, effort, [&](Diagnostic problem) {
     violation = diagnostic(code::configmap_defaults_above_limit, problem.position,
                            std::move(problem.message), "", limit.path);
+    violation->quoted_values = std::move(problem.quoted_values);
     violation->from_policy = true;
     violation->offending_value = fingerprint_of_value(setting);
     return false;  // This stops the search.

@@ -1,7 +1,12 @@
 // A change record is an annotation that describes a ConfigMap's last change. It has three digests:
 // of the files before the change, of the files after it, and of the "neighbour", the ConfigMap with
 // Tempo's other file. The last digest cannot be verified, because the neighbour may change between
-// the mutating and the validating phase.
+// the mutating and the validating phase. It is therefore trusted only if the neighbour's own record
+// agrees with it.
+//
+// The record is not signed. Instead, the validating phase refuses a record that matches the new
+// files but misstates the earlier files, the time or the user. A user whose writes that phase does
+// not check can forge the whole record, but could also cause the loss of traces directly.
 #include "policy/judge/files/change_record.hpp"
 
 #include <charconv>
@@ -14,6 +19,7 @@
 #include <string_view>
 #include <utility>
 #include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/merged_results.hpp"
 #include "policy/judge/review.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
@@ -24,6 +30,9 @@
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -40,8 +49,8 @@ std::string_view change_record_annotation_value(const kube::Object& object) {
 }
 
 // Returns a string of the form "SECONDS-WRITER.BEFORE.AFTER.NEIGHBOUR.change.keeps". The last part
-// says whether the change may shorten a retention. WRITER is joined with a hyphen, because release
-// 0.3.0 of the webhook would not validate a record with a different number of dot-separated parts.
+// says whether the change may shorten a retention. The record is stored on users' objects, so its
+// format must stay readable.
 std::string serialize_change_record(const ChangeRecord& record) {
   return std::to_string(record.time.time_since_epoch().count()) + '-' + record.writer + '.' +
          record.before + '.' + record.after + '.' + record.neighbour_digest +
@@ -222,6 +231,27 @@ std::optional<Diagnostic> ChangeHistory::check() const {
       code::configmap_bad_record, Position(),
       std::string("the annotation ") + record_annotation + " does not describe this write",
       "set it to \"\" in the manifest, and write the ConfigMap again");
+}
+
+// A manifest that `check` reads may be a copy of a stored object with its record.
+bool records_changes(const Review& review) {
+  const kube::AdmissionRequest& request = review.request;
+  const bool is_manifest = !review.has_writer() && !request.old_object.present();
+  if (review.model.loss_mode == Mode::off || !review.now || is_manifest ||
+      !request.is_core("ConfigMap"))
+    return false;
+  return has_selected_file(review, TextFormat::overrides) ||
+         has_selected_file(review, TextFormat::config);
+}
+
+void keep_record(const Review& review, ReviewResult& result) {
+  if (review.is_of_copy || result.rules.empty()) return;
+  const bool is_enforced = review.model.loss_mode == Mode::enforce;
+  if (review.phase == kube::Phase::validate) {
+    if (is_enforced) add_object_problem(review, review.history->check(), result);
+  } else if (auto patch = review.history->patch()) {
+    (is_enforced ? result.patch : result.would_patch).push_back(*std::move(patch));
+  }
 }
 
 }  // namespace tempo_admission::policy

@@ -14,6 +14,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::policy {
 
@@ -76,5 +77,12 @@ class ChangeHistory {
   // hour for an undo is over.
   std::optional<ChangeRecord> reverted_change_;
 };
+
+// Returns whether the reviewed object keeps a record of its last change.
+[[nodiscard]] bool records_changes(const Review& review);
+
+// In the mutating phase, adds the patch that writes the record to `result`. In the validating
+// phase, adds the error for a forged record. `review.history` must be set.
+void keep_record(const Review& review, ReviewResult& result);
 
 }  // namespace tempo_admission::policy

@@ -13,6 +13,7 @@
 #include "policy/judge/files/tempo_file.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -128,57 +129,26 @@ bool FilesOfWrite::is_same_installation(const ReadConfig& config) const {
   return is_same_installation(config.effective().value(tempo::overrides_path_field));
 }
 
-ConfigMapUnderRule* FilesOfWrite::find_rule_evaluation(TextFormat format) const {
-  ConfigMapUnderRule* first_match = nullptr;
-  for (ConfigMapUnderRule* evaluation : evaluations_) {
-    if (evaluation->rule.format != format) continue;
-    if (evaluation->was_selected) return evaluation;
-    if (first_match == nullptr) first_match = evaluation;
-  }
-  return first_match;
-}
-
-TempoFile FilesOfWrite::get_from_reviewed_object(TextFormat format, Side side) const {
-  const ConfigMapUnderRule* evaluation = find_rule_evaluation(format);
-  if (evaluation == nullptr) return {.format = format};
-  return under(*evaluation, side, parse_cache_for(side).first_text(evaluation->rule));
-}
-
-FileChange FilesOfWrite::get_from_reviewed_object() const {
-  const auto pair_on = [this](Side side) {
-    return FilePair{.config = get_from_reviewed_object(TextFormat::config, side),
-                    .overrides = get_from_reviewed_object(TextFormat::overrides, side)};
-  };
-  return {.before = pair_on(Side::stored), .after = pair_on(Side::written)};
-}
-
-TempoFile FilesOfWrite::find(TextFormat format, Side side) {
-  if (find_rule_evaluation(format) != nullptr) return get_from_reviewed_object(format, side);
-  if (review_.neighbour != nullptr) return in_neighbour(format);
-  const ConfigMapUnderRule* other_evaluation =
-      find_rule_evaluation(other_tempo_file_format(format));
-  return other_evaluation != nullptr ? in_setup(format, other_evaluation->new_version)
-                                     : TempoFile{.format = format};
-}
-
-std::optional<FileChange> FilesOfWrite::add_file_from_neighbour(const FileChange& change) const {
-  Neighbour& neighbour = *review_.neighbour;
-  // Give the fetched ConfigMap more CPU budget, in case it is large. The rules have finished with
-  // the stored files, so the rest of that budget is free.
-  neighbour.effort.take_rest_of(readings_.before.effort());
-  const TempoFile fetched = in_neighbour(neighbour.rule.format);
-  const FileChange completed = change.with_unchanged_file(fetched);
-  if (fetched.is_present() && !completed.after.is_unreadable()) return completed;
-  neighbour.should_report_unread = true;
-  return std::nullopt;
+TempoFile FilesOfWrite::config_file_for_tenants(const ConfigMapUnderRule& config_map, Side side) {
+  const TempoFile file = counterpart(config_map, side);
+  return file.is_present() ? file : in_neighbour(TextFormat::config);
 }
 
 const ReadConfig* FilesOfWrite::config_for_tenants(const ConfigMapUnderRule& config_map,
                                                    Side side) {
-  TempoFile file = counterpart(config_map, side);
-  if (!file.is_present()) file = in_neighbour(TextFormat::config);
-  const ReadConfig* config = file.config();
+  const ReadConfig* config = config_file_for_tenants(config_map, side).config();
   return config != nullptr && is_same_installation(*config) ? config : nullptr;
+}
+
+std::optional<FileChange> complete_from_neighbour(const FileChange& change,
+                                                  const FilesOfWrite& files, Neighbour& neighbour,
+                                                  Effort& spare_budget) {
+  neighbour.effort.take_rest_of(spare_budget);
+  const TempoFile fetched = files.in_neighbour(neighbour.rule.format);
+  const FileChange completed = change.with_unchanged_file(fetched);
+  if (fetched.is_present() && !completed.after.is_unreadable()) return completed;
+  neighbour.should_report_unread = true;
+  return std::nullopt;
 }
 
 }  // namespace tempo_admission::policy

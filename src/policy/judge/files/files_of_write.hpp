@@ -8,16 +8,16 @@
 #include <list>
 #include <optional>
 #include <set>
-#include <span>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/config_map_text.hpp"
+#include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/readings.hpp"
 #include "policy/judge/files/tempo_file.hpp"
 #include "policy/judge/review.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/setting.hpp"
@@ -39,6 +39,9 @@ class FilesOfWrite {
       : review_(review), readings_(readings) {}
 
   [[nodiscard]] ReviewReadings& readings() const { return readings_; }
+  [[nodiscard]] Readings& parse_cache_for(Side side) const {
+    return side == Side::written ? readings_.after : readings_.before;
+  }
 
   // Wraps `text` as a TempoFile. `text` is a file that `config_map.rule` checks in the stored or
   // the new object, as `side` says. Pass null for a missing file.
@@ -49,8 +52,10 @@ class FilesOfWrite {
   // the caller supplied in the `Setup`.
   [[nodiscard]] TempoFile counterpart(const ConfigMapUnderRule& config_map, Side side);
   // Returns the tempo.yaml that goes with the overrides that the rule checks. It is looked up in
-  // the same object, then in the `Setup`, then in the fetched ConfigMap. Returns null if it is
-  // missing, unreadable or from another installation.
+  // the same object, then in the `Setup`, then in the fetched ConfigMap.
+  [[nodiscard]] TempoFile config_file_for_tenants(const ConfigMapUnderRule& config_map, Side side);
+  // Returns that file's contents, or null if it is missing, unreadable or from another
+  // installation.
   [[nodiscard]] const ReadConfig* config_for_tenants(const ConfigMapUnderRule& config_map,
                                                      Side side);
 
@@ -73,35 +78,19 @@ class FilesOfWrite {
   [[nodiscard]] bool is_same_installation(const tempo::Setting& overrides_path) const;
   [[nodiscard]] bool is_same_installation(const ReadConfig& config) const;
 
-  // Stores the evaluations, one for each rule that checks the object, in the order of the policy.
-  // Call this before any of the member functions below.
-  void set_evaluations(std::vector<ConfigMapUnderRule*> evaluations) {
-    evaluations_ = std::move(evaluations);
-  }
-  [[nodiscard]] std::span<ConfigMapUnderRule* const> evaluations() const { return evaluations_; }
-  // Returns the evaluation of the rule that is responsible for this kind of file, or null if no
-  // rule checks such a file in the object. The first rule that also selects the stored object is
-  // preferred, and otherwise the first rule is used.
-  [[nodiscard]] ConfigMapUnderRule* find_rule_evaluation(TextFormat format) const;
-  [[nodiscard]] TempoFile get_from_reviewed_object(TextFormat format, Side side) const;
-  [[nodiscard]] FileChange get_from_reviewed_object() const;
-  // Returns the file from the reviewed object if a rule checks it there, else from the fetched
-  // ConfigMap, else from the caller's `Setup`.
-  [[nodiscard]] TempoFile find(TextFormat format, Side side);
-  // Returns `change` with the missing file filled in from the neighbour, the fetched ConfigMap. The
-  // review must have a neighbour. If its file cannot be read, this returns nullopt and has the
-  // failure reported to the user, so call it only if the verdict depends on that file.
-  [[nodiscard]] std::optional<FileChange> add_file_from_neighbour(const FileChange& change) const;
-
  private:
-  [[nodiscard]] Readings& parse_cache_for(Side side) const {
-    return side == Side::written ? readings_.after : readings_.before;
-  }
-
   const Review& review_;
   ReviewReadings& readings_;
-  std::vector<ConfigMapUnderRule*> evaluations_;
   std::list<SetupFileParseCache> setup_readings_;
 };
+
+// Returns `change` with its missing file filled in from the fetched ConfigMap. That ConfigMap may
+// be large, so whatever is left of `spare_budget` moves to its budget. If the file cannot be read,
+// this returns nullopt and has the failure reported, so call it only if the verdict depends on the
+// file.
+[[nodiscard]] std::optional<FileChange> complete_from_neighbour(const FileChange& change,
+                                                                const FilesOfWrite& files,
+                                                                Neighbour& neighbour,
+                                                                Effort& spare_budget);
 
 }  // namespace tempo_admission::policy

@@ -17,11 +17,13 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -56,28 +58,39 @@ bool is_legacy_enabled_by_known_config_or_flags(const ConfigMapUnderRule& config
   return tempo::EffectiveConfig(std::move(sources)).allows_flat_tenants();
 }
 
-// Returns whether to assume that `enable_legacy_overrides` is on. The tempo.yaml that turns it on
-// may not be stored yet: Helm creates the overrides first, and a dry run stores nothing.
-bool may_assume_legacy_overrides_enabled(const Neighbour& neighbour,
-                                         const kube::AdmissionRequest& request) {
-  // The assumption is made only under `strictUpdates`. The review of the workload later catches a
-  // wrong assumption, unless the policy has `workloadMode: off`.
-  if (!neighbour.is_guarded) return false;
-  const bool is_created_first =
-      request.operation == kube::Operation::create && neighbour.stored.is_absent();
-  return is_created_first || request.dry_run;
+bool is_created_before_neighbour(const Review& review) {
+  return review.request.operation == kube::Operation::create &&
+         review.neighbour->stored.is_absent();
 }
 
-bool is_legacy_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
-  const Review& review = config_map.review;
-  if (review.neighbour == nullptr) return false;
-  if (may_assume_legacy_overrides_enabled(*review.neighbour, config_map.request)) return true;
+bool is_legacy_enabled_by_stored_config(const ConfigMapUnderRule& config_map) {
   const TempoFile config = config_map.files.in_neighbour(TextFormat::config);
   if (config.text == nullptr || !mentions_enable_legacy_overrides(config.text->text()))
     return false;
   const auto& parsed_config =
       config.readings->config_contents(*config.text, config_map.new_version);
   return parsed_config.effective().allows_flat_tenants();
+}
+
+// The tempo.yaml that turns `enable_legacy_overrides` on may not be stored yet: Helm creates the
+// overrides first, and a dry run stores nothing. The setting is then assumed. The review of the
+// workload later catches a wrong assumption, unless `workloadMode` is off.
+bool is_legacy_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
+  const Review& review = config_map.review;
+  return review.neighbour != nullptr &&
+         (is_created_before_neighbour(review) || review.request.dry_run ||
+          is_legacy_enabled_by_stored_config(config_map));
+}
+
+// Returns whether the stored tempo.yaml would make the webhook refuse the legacy format in a real
+// write.
+bool is_legacy_spared_by_dry_run(const ConfigMapUnderRule& config_map) {
+  const Review& review = config_map.review;
+  return review.request.dry_run && review.neighbour != nullptr &&
+         config_map.rule.mode == Mode::enforce && !is_created_before_neighbour(review) &&
+         config_map.new_version.version >= tempo::Version::v3_0 &&
+         config_map.new_version.other_versions.empty() &&
+         !is_legacy_enabled_by_stored_config(config_map);
 }
 
 bool has_config_in_same_object(const Review& review) {
@@ -114,11 +127,21 @@ bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map) {
 std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
                                        const Diagnostic& problem) {
   const Review& review = config_map.review;
-  if (problem.code != code::overrides_legacy_format.code ||
+  const bool is_deprecated = problem.code == code::overrides_legacy_deprecated.code;
+  if ((!is_deprecated && problem.code != code::overrides_legacy_format.code) ||
       !may_review_miss_legacy_overrides_setting(review))
     return std::nullopt;
+  if (is_deprecated) {
+    if (!is_legacy_spared_by_dry_run(config_map)) return std::nullopt;
+    Diagnostic warning = problem;
+    warning.message =
+        "the real write may be refused: the stored tempo.yaml does not enable the legacy format";
+    return warning;
+  }
   // The setting may have been missed because the ConfigMap with tempo.yaml could not be read.
   if (review.neighbour != nullptr) flag_unreadable_config_map_for_report(*review.neighbour);
+  // The hint is needed even if tempo.yaml was read. Helm writes the overrides file first, so an
+  // upgrade that turns on enable_legacy_overrides is checked against the old tempo.yaml.
   Diagnostic problem_with_hint = problem;
   problem_with_hint.hint.insert(
       0,

@@ -1,3 +1,8 @@
+// The neighbour is the ConfigMap with Tempo's other file. A review reads four things in it:
+// - the retention in tempo.yaml, or the tenants that inherit it, to tell whether traces are lost;
+// - the defaults, multitenancy and forwarders, or the tenants, for warnings that need both files;
+// - the version label beside tempo.yaml, if the ConfigMap with the overrides file has none;
+// - enable_legacy_overrides, which allows an overrides file in the legacy format for Tempo 3.
 #include "policy/judge/files/neighbour.hpp"
 
 #include <algorithm>
@@ -129,8 +134,7 @@ Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
       paired_by(identity.paired_by),
       stored(review.fetched, name),
       rule(make_rule_to_read_neighbour(review, identity.format)),
-      effort(review.model.text_steps / neighbour_budget_divisor),
-      is_guarded(review.model.has_strict_updates) {}
+      effort(review.model.text_steps / neighbour_budget_divisor) {}
 
 // Returns a finding that tells the user why this ConfigMap's file was not read. Returns nullopt
 // unless a check needed the file and has set `should_report_unread`.

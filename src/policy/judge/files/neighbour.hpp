@@ -74,10 +74,6 @@ struct Neighbour {
   // This ConfigMap has its own CPU budget, so that its size cannot keep the reviewed object from
   // being checked.
   Effort effort;
-  // True if checks may rely on this ConfigMap's contents, which requires `strictUpdates` in the
-  // policy. That option refuses any later edit of this ConfigMap that loses traces, even if only
-  // both files together show the loss.
-  bool is_guarded;
 
   // read_file_of_neighbour() caches the file here, and sets `is_unread` if it is missing or cannot
   // be unpacked.

@@ -5,9 +5,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "policy/judge/review.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -64,31 +66,33 @@ std::vector<FileUnderUncheckedKey> files_under_other_keys(const Review& review) 
   return files;
 }
 
-void note_files_under_other_keys(const Review& review, Decision& decision) {
+void note_files_under_other_keys(const Review& review, ReviewResult& result) {
   const auto reports_the_move = [](const Finding& finding) {
     return finding.what.code == code::configmap_leaves_rule.code;
   };
-  if (decision.rules.empty() || review.is_of_copy ||
-      std::ranges::any_of(decision.findings, reports_the_move))
+  if (result.rules.empty() || review.is_of_copy ||
+      std::ranges::any_of(result.findings, reports_the_move))
     return;
   for (const auto& [key, format] : files_under_other_keys(review)) {
     if (!review.has_writer()) {
-      if (decision.tempo_accepts != false) decision.tempo_accepts.reset();
-      if (decision.tempo_runs != false) decision.tempo_runs.reset();
-      decision.loaded_by = {};
+      if (result.tempo_accepts != false) result.tempo_accepts.reset();
+      if (result.tempo_runs != false) result.tempo_runs.reset();
+      result.loaded_by = {};
       return;
     }
-    const RuleHit& strictest = *std::ranges::max_element(decision.rules, {}, &RuleHit::mode);
+    const RuleHit& strictest = *std::ranges::max_element(result.rules, {}, &RuleHit::mode);
     const std::string content =
         format == TextFormat::config ? "Tempo's configuration" : "the tenants";
-    review.collector().add(
-        {.rule = review.model.rule_names[strictest.rule].name,
-         .mode = strictest.mode,
-         .key = std::string(key),
-         .what = diagnostic(code::configmap_other_key, Position(),
-                            "no rule checks " + content + " under this key", advice_for_other_key),
-         .evidence = {Evidence::advice}},
-        decision);
+    Diagnostic warning =
+        diagnostic(code::configmap_other_key, Position(),
+                   "no rule checks " + content + " under this key", advice_for_other_key);
+    warning.advises_scan = true;
+    review.collector().add({.rule = review.model.rule_names[strictest.rule].name,
+                            .mode = strictest.mode,
+                            .key = std::string(key),
+                            .what = std::move(warning),
+                            .evidence = {Evidence::advice}},
+                           result);
   }
 }
 

@@ -24,6 +24,6 @@ struct FileUnderUncheckedKey {
 // Warns about each of Tempo's files that goes unchecked because no rule lists its key. Only the
 // webhook warns, because the offline commands already list such files. For those commands, this
 // only resets the verdict "Tempo loads the ConfigMap" to unknown.
-void note_files_under_other_keys(const Review& review, Decision& decision);
+void note_files_under_other_keys(const Review& review, ReviewResult& result);
 
 }  // namespace tempo_admission::policy

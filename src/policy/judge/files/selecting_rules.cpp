@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/chart_upgrade.hpp"
@@ -65,18 +66,6 @@ const TextRule* find_rule_before_chart_upgrade(const Review& review, const TextR
   return nullptr;
 }
 
-}  // namespace
-
-// Returns whether the rule is on, and is for the request's operation and kind of object.
-bool is_for_request(const TextRule& rule, const Review& review) {
-  const kube::AdmissionRequest& request = review.request;
-  if (rule.mode == Mode::off || !review.is_covered_by(rule.filter)) return false;
-  // Only some kinds of file are checked in Secrets too: the kinds that have a `secrets_webhook`.
-  if (request.is_core("Secret") && kind_of(rule.format).secrets_webhook.name == nullptr)
-    return false;
-  return request.operation != kube::Operation::remove || judges_deletion(rule);
-}
-
 // Starts the rule's evaluation of the reviewed ConfigMap, and records whether the rule selects the
 // stored and the new object. Returns nullopt if the rule has nothing to check.
 std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRule& rule,
@@ -108,6 +97,30 @@ std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRul
     config_map.is_selected = holds_file_under_rule_keys(rule, review.request.object);
   }
   return config_map;
+}
+
+}  // namespace
+
+// Returns whether the rule is on, and is for the request's operation and kind of object.
+bool is_for_request(const TextRule& rule, const Review& review) {
+  const kube::AdmissionRequest& request = review.request;
+  if (rule.mode == Mode::off || !review.is_covered_by(rule.filter)) return false;
+  // Only some kinds of file are checked in Secrets too: the kinds that have a `secrets_webhook`.
+  if (request.is_core("Secret") && kind_of(rule.format).secrets_webhook.name == nullptr)
+    return false;
+  return request.operation != kube::Operation::remove || judges_deletion(rule);
+}
+
+SelectedRules select_rules(const Review& review, FilesOfWrite& files) {
+  SelectedRules selected{.review = review, .files = files};
+  for (const TextRule& rule : review.rules) {
+    if (!is_for_request(rule, review)) continue;
+    auto evaluation = under_rule(review, rule, files);
+    if (!evaluation) continue;
+    const auto index = evaluation->rule_index();
+    selected.by_index.emplace(index, *std::move(evaluation));
+  }
+  return selected;
 }
 
 }  // namespace tempo_admission::policy

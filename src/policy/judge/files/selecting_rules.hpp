@@ -3,7 +3,8 @@
 // "tempo.yaml".
 #pragma once
 
-#include <optional>
+#include <cstddef>
+#include <map>
 
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/files_of_write.hpp"
@@ -16,18 +17,20 @@ namespace tempo_admission::policy {
 // kind of object.
 [[nodiscard]] bool is_for_request(const TextRule& rule, const Review& review);
 
-// Prepares the rule's check of the reviewed ConfigMap. The result says whether the rule selects the
-// stored object, the new object or both, and will later collect the rule's findings. Returns
-// nullopt if the rule selects neither object.
-//
-// The result borrows all arguments.
+// The rules that select the stored or the new object. None of them has read a file yet.
+struct SelectedRules {
+  const Review& review;
+  FilesOfWrite& files;
+  std::map<std::size_t, ConfigMapUnderRule> by_index = {};  // The keys give the policy's order.
+};
+
+// Selects the rules by the object's metadata and data keys, without spending any budget. The result
+// borrows both arguments.
 //
 // A rule can be limited to some versions of a Helm chart. An upgrade of the chart can therefore
 // move a ConfigMap from rule A to rule B:
 // - For rule B, both objects count as selected, so that they are compared as in any update.
-// - For rule A, the result is nullopt, unless rule A restricts who may change tenants, or how.
-[[nodiscard]] std::optional<ConfigMapUnderRule> under_rule(const Review& review,
-                                                           const TextRule& rule,
-                                                           FilesOfWrite& files);
+// - Rule A is left out, unless it restricts who may change tenants, or how.
+[[nodiscard]] SelectedRules select_rules(const Review& review, FilesOfWrite& files);
 
 }  // namespace tempo_admission::policy

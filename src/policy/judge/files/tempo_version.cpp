@@ -14,11 +14,6 @@ namespace {
 
 constexpr std::size_t max_label = 63;
 
-Diagnostic doubt_of(const FindingInfo& info, std::string message) {
-  return diagnostic(info, {}, std::move(message),
-                    "set tempoVersion in the rule, or --tempo-version, to the version that runs");
-}
-
 std::string label_text(std::string_view value) {
   return "the label " + std::string(kube::version_label) + " is \"" +
          std::string(value.substr(0, max_label)) + "\"";
@@ -31,8 +26,9 @@ std::string judged_as(const ChosenVersion& chosen) {
 }
 
 Diagnostic unreadable_label(std::string_view value, const ChosenVersion& chosen) {
-  return doubt_of(code::tempo_version_unreadable,
-                  label_text(value) + ", which is not a version: " + judged_as(chosen));
+  return diagnostic(code::tempo_version_unreadable, {},
+                    label_text(value) + ", which is not a version: " + judged_as(chosen),
+                    "set tempoVersion in the rule, or --tempo-version, to the version that runs");
 }
 
 Diagnostic not_allowed(const TempoSettings& settings, std::string_view value,
@@ -50,9 +46,10 @@ std::optional<Diagnostic> doubt_about(const tempo::ParsedVersion& parsed,
     return diagnostic(code::tempo_version_newer, {}, source + ", " + *remark,
                       "update tempo-admission for a full verdict");
   if (parsed.fit != tempo::ParsedVersion::Fit::older) return std::nullopt;
-  return doubt_of(code::tempo_version_older,
-                  source + ", older than any known version: judged as Tempo " +
-                      std::string(tempo::to_string(parsed.version)));
+  const std::string oldest(tempo::to_string(parsed.version));
+  return diagnostic(code::tempo_version_older, {},
+                    source + ", older than any known version: judged as Tempo " + oldest,
+                    "upgrade Tempo to " + oldest + " or later for a full verdict");
 }
 
 // No object has such a label: it stands for the one that an unknown chart will write.

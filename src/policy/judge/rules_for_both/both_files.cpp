@@ -31,19 +31,6 @@ constexpr std::uint64_t for_compared_name = 50;  // instructions
 constexpr std::uint64_t findings_of_tenant = 3;  // at most
 constexpr std::uint64_t config_searches = 4;     // passes over what tempo.yaml sets
 
-// A zero value is what a tenant without the field has.
-bool is_zero(const tempo::FieldValue& value) {
-  return std::visit(
-      [](const auto& held) {
-        using Held = std::decay_t<decltype(held)>;
-        if constexpr (std::is_arithmetic_v<Held>)
-          return held == Held{};
-        else
-          return held.empty();
-      },
-      value.value);
-}
-
 Diagnostic warning_of(const FindingInfo& info, std::string message, const tempo::Tenant* tenant,
                       std::string hint) {
   Diagnostic what = diagnostic(info, {}, std::move(message), std::move(hint));
@@ -177,6 +164,7 @@ void check_forwarders(const BothFiles& files, const tempo::Tenant& tenant, Diagn
     what.hint_paths = {"distributor.forwarders"};
     what.path += ".forwarders";
     what.offending_value = name;
+    what.quoted_values = {name};
     what.position = field->value.position;
     return found.push_back(std::move(what));
   }
@@ -224,10 +212,8 @@ bool may_outlast_defaults(const BothFiles& files) {
 
 // Empty if this default may be written into a tenant's block.
 std::string_view why_not_copied(const BothFiles& files, std::string_view path) {
-  const std::string in_config = std::string(defaults).append(path);
-  for (const tempo::PlainCredential& credential : files.config.contents.credentials)
-    if (is_at_or_below(credential.path, in_config)) return "a credential is never copied";
-
+  if (has_credential_at(files.config, std::string(defaults).append(path)))
+    return "a credential is never copied";
   if (path == "compaction.block_retention" && may_outlast_defaults(files))
     return "the retention of the defaults may be shorter than the tenant's, and delete its traces";
   return {};
@@ -278,11 +264,13 @@ void check_defaults(const BothFiles& files, const std::vector<std::string_view>&
   std::vector<WrittenDefault> copied = built_in_defaults_for(tenant, files);
   for (const WrittenDefault& one : copied) lost.push_back(one.path);
   if (lost.empty()) return;
-  found.push_back(warning_of(code::configmap_defaults_lost,
-                             "the defaults in tempo.yaml have " + first_few(lost, files.max_named) +
-                                 "; this tenant gets none: tenants do not inherit defaults",
-                             &tenant,
-                             "repeat them in the tenant, or run check --fix --keep-defaults"));
+  const bool has_shorter_retention =
+      is_one_of(retention_field, lost) && may_outlast_defaults(files);
+  found.push_back(warning_of(
+      code::configmap_defaults_lost,
+      "the entry does not get these defaults: " + first_few(lost, files.max_named), &tenant,
+      std::string(has_shorter_retention ? "repeat all but the retention" : "repeat them") +
+          " in the tenant, or run check --fix --keep-defaults"));
   if (is_one_of("compaction.compaction_disabled", lost)) {
     found.back().detail = Detail::escapes_disabled_compaction;
     found.back().message = meaning_of(found.back());
@@ -318,6 +306,24 @@ std::uint64_t steps_for(const BothFiles& files, std::size_t defaults_set) {
 }
 
 }  // namespace
+
+bool is_zero(const tempo::FieldValue& value) {
+  return std::visit(
+      [](const auto& held) {
+        using Held = std::decay_t<decltype(held)>;
+        if constexpr (std::is_arithmetic_v<Held>)
+          return held == Held{};
+        else
+          return held.empty();
+      },
+      value.value);
+}
+
+bool has_credential_at(const ReadConfig& config, std::string_view path) {
+  return std::ranges::any_of(config.contents.credentials, [path](const auto& credential) {
+    return is_at_or_below(credential.path, path);
+  });
+}
 
 bool is_flat(const tempo::Tenant& tenant) {
   return std::ranges::any_of(tenant.fields, [&tenant](const tempo::Field& field) {

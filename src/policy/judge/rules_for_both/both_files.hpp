@@ -36,6 +36,12 @@ struct BothFiles {
                                               std::string_view key,
                                               const std::vector<tempo::Tenant>& tenants);
 
+// Returns whether a tenant without the field has the same value.
+[[nodiscard]] bool is_zero(const tempo::FieldValue& value);
+
+// Returns whether tempo.yaml spells out a credential at or below `path`.
+[[nodiscard]] bool has_credential_at(const ReadConfig& config, std::string_view path);
+
 // Returns whether the entry is written in Tempo's legacy format.
 [[nodiscard]] bool is_flat(const tempo::Tenant& tenant);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -10,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "policy/judge/checked_files.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/config_rules/effective_limits.hpp"
 #include "policy/judge/files/applicable_rules.hpp"
@@ -22,20 +24,21 @@
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/quotas.hpp"
+#include "policy/verdict/rule_result.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/disclosure.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/text_format.hpp"
-#include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/setting.hpp"
-#include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {
@@ -60,24 +63,14 @@ bool is_rule_active_in_namespace(const TextRule& rule, const Review& review) {
                                     matches_any(rule.filter.namespaces, *namespace_name));
 }
 
-// A Decision numbers the rules for Services first, and then the rules for files. These two
-// functions convert between such a number and an index in `model.texts`.
-std::size_t file_rule_index_to_global_index(std::size_t rule_index, const Review& review) {
-  return review.model.services.size() + rule_index;
-}
-
-std::size_t global_index_to_file_rule_index(std::size_t rule_number, const Review& review) {
-  return rule_number - review.model.services.size();
-}
-
 // Returns the tempo.yaml that supplies the tenants' defaults before or after the write, as `side`
 // says. Returns null if the file is unusable, is in a Secret, or belongs to another installation.
-const ReadConfig* find_tempo_yaml_with_tenant_defaults(FilesOfWrite& files, Side side) {
-  const TempoFile file = files.find(TextFormat::config, side);
+const ReadConfig* find_tempo_yaml_with_tenant_defaults(const CheckedFiles& checked, Side side) {
+  const TempoFile file = checked.find(TextFormat::config, side);
   const bool is_secret = file.origin == TempoFile::Origin::setup && !file.may_be_quoted();
   const ReadConfig* config = !is_secret && file.is_usable() ? file.config() : nullptr;
   if (config == nullptr || file.origin != TempoFile::Origin::neighbour) return config;
-  return files.is_same_installation(*config) ? config : nullptr;
+  return checked.files().is_same_installation(*config) ? config : nullptr;
 }
 
 // Returns the flag for a finding whose problem was there before the write. `Evidence::old` lowers
@@ -92,26 +85,39 @@ bool is_about_preexisting_problem(const Finding& finding) {
   return finding.evidence.has(Evidence::old) || finding.evidence.has(Evidence::kept_by_edit);
 }
 
+// Says whether tenants get the default of a field.
+enum class DefaultUse : std::uint8_t {
+  replaced,  // An entry of the overrides file, usually "*", replaces it for every tenant.
+  in_use,
+  unknown  // The overrides file was not read.
+};
+
+// Returns whether `overrides` has all the entries that Tempo reads from `path`. A file that was not
+// found through a pod's mounts is presumed to be the one at `path` if the two have the same name.
+bool has_all_entries_at(const tempo::Setting& path, const TempoFile& overrides) {
+  if (!overrides.is_usable() || overrides.tenants().hides_tenants) return false;
+  return overrides.origin == TempoFile::Origin::setup ||
+         path.text.substr(path.text.rfind('/') + 1) == overrides.key;
+}
+
 // Checks the tenants' defaults in one tempo.yaml against the policy's limits, and collects the
-// findings in one Decision for each rule.
+// findings in one result for each rule.
 class DefaultLimitsChecker {
  public:
-  DefaultLimitsChecker(const ConfigMapUnderRule& config_map, const ReadConfig& new_config)
-      : files_(config_map.files),
+  DefaultLimitsChecker(const CheckedFiles& checked, const ConfigMapUnderRule& config_map,
+                       const ReadConfig& new_config)
+      : checked_(checked),
         config_map_(config_map),
         review_(config_map_.review),
         collector_(review_.collector()),
         variables_(config_map_.readings.after.variables()),
-        // The policy chooses whether a default above a limit is an error. But if tempo.yaml is in
-        // another ConfigMap than the one being written, its defaults only cause warnings.
-        is_violation_an_error_(collector_.is_error(code::configmap_defaults_above_limit) &&
-                               !has_config_elsewhere(review_)),
+        is_violation_an_error_(collector_.is_error(code::configmap_defaults_above_limit)),
         spare_budget_(config_map_.spare_effort()),
         new_limits_(new_config, variables_, review_.setup) {
     // If the rule did not select the stored object, no violation counts as old.
     if (!config_map.was_selected) return;
     if (const ReadConfig* stored_config =
-            find_tempo_yaml_with_tenant_defaults(files_, Side::stored))
+            find_tempo_yaml_with_tenant_defaults(checked_, Side::stored))
       stored_limits_.emplace(*stored_config, variables_, review_.setup);
   }
 
@@ -133,8 +139,7 @@ class DefaultLimitsChecker {
   // rule. A flag wins over tempo.yaml, so a file within the limits is not enough.
   void check_flags_against_rule(const ConfigMapUnderRule& evaluation) {
     if (review_.setup.containers.empty()) return;
-    const std::size_t rule_number = evaluation.decision.rules.front().rule;
-    const std::size_t rule_index = global_index_to_file_rule_index(rule_number, review_);
+    const std::size_t rule_index = evaluation.rule_index();
     // limits_here() keeps the limits that apply in this namespace today. Each limit has its own
     // mode (such as warn or enforce), which is capped by the rule's mode.
     for (const Limit& limit : evaluation.limits_here(evaluation.rule.limits)) {
@@ -166,11 +171,14 @@ class DefaultLimitsChecker {
     }
   }
 
-  [[nodiscard]] std::vector<Decision> take_decisions() {
-    std::vector<Decision> decisions;
-    for (auto& [rule_index, rule_decision] : decisions_by_rule_index_)
-      decisions.push_back(std::move(rule_decision));
-    return decisions;
+  [[nodiscard]] std::vector<RuleResult> take_results() {
+    std::vector<RuleResult> results;
+    for (auto& [index, findings] : findings_by_rule_index_) {
+      const RuleHit hit{.rule = review_.model.services.size() + index,
+                        .mode = review_.model.texts[index].mode};
+      results.push_back({.hit = hit, .weighed = std::move(findings)});
+    }
+    return results;
   }
 
  private:
@@ -195,12 +203,21 @@ class DefaultLimitsChecker {
       const Mode mode = under_ceiling(limit.mode, rule.mode);
       if (!binds_defaults(limit) || reported.contains({mode, limit.path})) continue;
       Effort& budget = budget_for(mode);
-      auto violation = find_reportable_violation(Side::written, limit, budget);
+      auto violation = new_limits_.check_tenant_default(limit, budget);
       if (budget.is_spent())
         return add_finding(rule_index, make_budget_exhausted_finding(mode, budget));
       if (!violation) continue;
+      // A value that the user has set is reported even if no tenant gets it today. Nobody chose a
+      // built-in default, so it matters only if tenants get it.
+      const bool is_built_in = is_built_in_default(*violation);
+      if (is_built_in && find_use_of_default(Side::written, limit) == DefaultUse::replaced)
+        continue;
       reported.emplace(mode, limit.path);
-      const EvidenceSet evidence = evidence_for_violation(*violation, limit, rule);
+      EvidenceSet evidence = compare_with_stored_default(*violation, limit, rule);
+      if (is_built_in) evidence.add(evidence_for_built_in_default(limit));
+      // An old error is repeated with every edit, which a mere suspicion does not deserve.
+      if (evidence.has(Evidence::incomplete) && evidence.has(Evidence::old))
+        lower_to_warning(violation->diagnostic);
       add_finding(rule_index, {.mode = mode,
                                .what = std::move(violation->diagnostic),
                                .evidence = evidence,
@@ -217,60 +234,56 @@ class DefaultLimitsChecker {
   }
 
   // Returns the facts that can soften the verdict on a violation: the same value already broke the
-  // limit before this write, the value has moved closer to the limit, or the write is an undo.
-  EvidenceSet evidence_for_violation(const LimitViolation& violation, const Limit& limit,
-                                     const TextRule& rule) {
-    const auto old_violation = stored_limits_
-                                   ? find_reportable_violation(Side::stored, limit, spare_budget_)
-                                   : std::nullopt;
-    if (old_violation &&
-        old_violation->diagnostic.offending_value == violation.diagnostic.offending_value)
+  // limit before this write, the value has moved closer to the limit, or the write is an undo. The
+  // first two do not count if the write removes the entry that kept the default from all tenants.
+  EvidenceSet compare_with_stored_default(LimitViolation& violation, const Limit& limit,
+                                          const TextRule& rule) {
+    const auto old_violation =
+        stored_limits_ ? stored_limits_->check_tenant_default(limit, spare_budget_) : std::nullopt;
+    if (!old_violation) return config_map_.evidence_of_undo(rule);
+    if (find_use_of_default(Side::stored, limit) == DefaultUse::replaced &&
+        find_use_of_default(Side::written, limit) == DefaultUse::in_use) {
+      violation.diagnostic.hint.insert(0, "keep the entry that replaces this default, or first ");
+      return config_map_.evidence_of_undo(rule);
+    }
+    if (old_violation->diagnostic.offending_value == violation.diagnostic.offending_value)
       return {evidence_for_preexisting_problem(rule)};
-    if (!is_violation_an_error_) return {};
     const bool is_closer_to_limit =
-        stored_limits_ && old_violation && limit.listed_values() == 0 &&
+        limit.listed_values() == 0 &&
         lowers_default_quota(violation.limit.field, stored_limits_->settings(),
                              new_limits_.settings());
     if (is_closer_to_limit && rule.ratchet) return {Evidence::improved};
     return config_map_.evidence_of_undo(rule);
   }
 
-  // Returns how the default breaks the limit, or nullopt if there is nothing to report.
-  std::optional<LimitViolation> find_reportable_violation(Side side, const Limit& limit,
-                                                          Effort& budget) {
-    const EffectiveLimits& limits = side == Side::written ? new_limits_ : *stored_limits_;
-    auto violation = limits.check_tenant_default(limit, budget);
-    if (!violation) return std::nullopt;
-    // An error is reported even if no tenant gets the default today, because that can change.
-    if (is_violation_an_error_) return violation;
-    // Skip a mere warning if the overrides file replaces the default for all tenants, or if Tempo
-    // may be a version whose built-in default meets the limit.
-    const bool is_harmless =
-        is_default_overridden_for_all_tenants(side, limits, limit) ||
-        may_tempo_version_have_compliant_default(limit, violation->limit.field);
-    return is_harmless ? std::nullopt : violation;
+  [[nodiscard]] bool is_built_in_default(const LimitViolation& violation) const {
+    return new_limits_.settings().value(violation.limit.field).origin ==
+           tempo::Setting::Origin::builtin;
   }
 
-  [[nodiscard]] bool is_default_overridden_for_all_tenants(Side side, const EffectiveLimits& limits,
-                                                           const Limit& limit) const {
-    return files_.is_same_installation(limits.settings().value(tempo::overrides_path_field)) &&
-           limits.is_default_replaced_by_entries(
-               files_.find(TextFormat::overrides, side).tenants().tenants, limit.path);
+  // A built-in default depends on Tempo's version, and an entry that was not read may replace it.
+  // So it is a certain violation only if the version and the entries are both known.
+  [[nodiscard]] EvidenceSet evidence_for_built_in_default(const Limit& limit) const {
+    const ChosenVersion& version = *checked_.find(TextFormat::config, Side::written).version;
+    if (version.is_foreign || !version.other_versions.empty() ||
+        find_use_of_default(Side::written, limit) == DefaultUse::unknown)
+      return {Evidence::incomplete};
+    return evidence_if(review_.neighbour != nullptr && has_overrides_file(), Evidence::neighbour);
   }
 
-  // Returns whether Tempo may be a version whose built-in default meets the policy's limit, and
-  // which loads the file. This matters if the version is unknown, because the caller has then
-  // checked only the newest.
-  [[nodiscard]] bool may_tempo_version_have_compliant_default(const Limit& limit,
-                                                              const std::string& field) const {
-    if (!limit.max || new_limits_.settings().value(field).origin != tempo::Setting::Origin::builtin)
-      return false;
-    return std::ranges::any_of(config_map_.new_version.other_versions, [&](tempo::Version version) {
-      const auto built_in = tempo::config_default(field, version);
-      // A default of 0 means "unlimited", which meets no maximum.
-      return config_map_.verdict.loaded_by.contains(version) && built_in &&
-             number_in(built_in->value) > 0 && compare(built_in->value, *limit.max) <= 0;
-    });
+  [[nodiscard]] bool has_overrides_file() const {
+    return !new_limits_.settings().value(tempo::overrides_path_field).text.empty();
+  }
+
+  [[nodiscard]] DefaultUse find_use_of_default(Side side, const Limit& limit) const {
+    const EffectiveLimits& limits = side == Side::written ? new_limits_ : stored_limits_.value();
+    const tempo::Setting path = limits.settings().value(tempo::overrides_path_field);
+    if (path.is_known() && path.text.empty()) return DefaultUse::in_use;
+    if (!checked_.files().is_same_installation(path)) return DefaultUse::unknown;
+    const TempoFile overrides = checked_.find(TextFormat::overrides, side);
+    if (limits.is_default_replaced_by_entries(overrides.tenants().tenants, limit.path))
+      return DefaultUse::replaced;
+    return has_all_entries_at(path, overrides) ? DefaultUse::in_use : DefaultUse::unknown;
   }
 
   // Returns the CPU budget for a check in this mode. A check that can only warn gets a separate
@@ -280,38 +293,23 @@ class DefaultLimitsChecker {
                                                            : spare_budget_;
   }
 
-  // Adds the finding to the rule's partial Decision.
   void add_finding(std::size_t rule_index, Finding finding) {
     const TextRule& rule = review_.model.texts[rule_index];
     finding.rule = rule.name;
-    finding.key = files_.get_from_reviewed_object(config_map_.rule.format, Side::written).key;
+    finding.key = checked_.get_from_reviewed_object(config_map_.rule.format, Side::written).key;
     // A ConfigMap that lacks Tempo's label, and only looks like Tempo's, is never refused.
     finding.evidence.add(evidence_if(config_map_.is_unlabelled, Evidence::unlabelled));
     const bool writes_only_overrides = config_map_.rule.format == TextFormat::overrides;
     if (writes_only_overrides) {
       // Old problems of tempo.yaml are not reported to a user who writes only the overrides.
       if (is_about_preexisting_problem(finding)) return;
-      redact_tempo_yaml_details(finding);
-      // The problem is only a warning if tempo.yaml is in another ConfigMap.
-      if (has_config_elsewhere(review_)) finding.evidence.add(Evidence::advice);
+      finding = hidden_for_writer_of_overrides(finding);
+      finding.evidence.add(evidence_if(has_config_elsewhere(review_), Evidence::neighbour));
     }
-    Decision& rule_decision = decisions_by_rule_index_[rule_index];
-    rule_decision.rules = {
-        {.rule = file_rule_index_to_global_index(rule_index, review_), .mode = rule.mode}};
-    collector_.add(std::move(finding), rule_decision);
+    collector_.add(std::move(finding), findings_by_rule_index_[rule_index]);
   }
 
-  // Removes the values and positions of tempo.yaml from the finding, because the user may have no
-  // right to read that file. The new message quotes only the policy.
-  static void redact_tempo_yaml_details(Finding& finding) {
-    Diagnostic& diagnostic = finding.what;
-    if (const auto& limit = finding.broken_limit)
-      diagnostic.message = "tenants without an entry get too much: " + limit->demand;
-    diagnostic.position = Position();
-    diagnostic.path.clear();
-  }
-
-  FilesOfWrite& files_;
+  const CheckedFiles& checked_;
   const ConfigMapUnderRule& config_map_;
   const Review& review_;
   const FindingCollector collector_;
@@ -320,7 +318,7 @@ class DefaultLimitsChecker {
   Effort spare_budget_;
   EffectiveLimits new_limits_;
   std::optional<EffectiveLimits> stored_limits_;
-  std::map<std::size_t, Decision> decisions_by_rule_index_;
+  std::map<std::size_t, WeighedFindings> findings_by_rule_index_;
 };
 
 // The defaults are usually checked when tempo.yaml is written. Returns whether this write of the
@@ -329,7 +327,7 @@ bool overrides_write_needs_defaults_check(const ConfigMapUnderRule& overrides_ev
   const Review& review = overrides_evaluation.review;
   // A tenant whose entry is removed may fall back to the defaults of the fetched tempo.yaml.
   if (has_config_elsewhere(review))
-    return std::ranges::count(overrides_evaluation.decision.changes, TenantChange::What::removed,
+    return std::ranges::count(overrides_evaluation.changes, TenantChange::What::removed,
                               &TenantChange::what) > 0;
   // The remaining case applies only to overrides in a Kubernetes object. For Helm values and plain
   // files, tempo.yaml is always checked separately.
@@ -344,23 +342,23 @@ bool overrides_write_needs_defaults_check(const ConfigMapUnderRule& overrides_ev
 
 }  // namespace
 
-std::vector<Decision> check_default_limits(FilesOfWrite& files) {
-  const ConfigMapUnderRule* primary = files.find_rule_evaluation(TextFormat::config);
+std::vector<RuleResult> check_default_limits(const CheckedFiles& checked) {
+  const ConfigMapUnderRule* primary = checked.find_rule_evaluation(TextFormat::config);
   if (primary == nullptr) {
-    primary = files.find_rule_evaluation(TextFormat::overrides);
+    primary = checked.find_rule_evaluation(TextFormat::overrides);
     if (primary == nullptr || !overrides_write_needs_defaults_check(*primary)) return {};
   }
   const auto has_no_limits = [](const TextRule& rule) { return rule.limits.empty(); };
   if (!primary->judges_new() || std::ranges::all_of(primary->model.texts, has_no_limits)) return {};
-  const ReadConfig* config = find_tempo_yaml_with_tenant_defaults(files, Side::written);
+  const ReadConfig* config = find_tempo_yaml_with_tenant_defaults(checked, Side::written);
   if (config == nullptr) return {};
-  DefaultLimitsChecker checker(*primary, *config);
+  DefaultLimitsChecker checker(checked, *primary, *config);
   checker.check_defaults_against_tenant_rules();
   checker.warn_if_overrides_api_bypasses_limits();
-  for (const ConfigMapUnderRule* evaluation : files.evaluations())
+  for (const ConfigMapUnderRule* evaluation : checked.evaluations())
     if (evaluation->rule.format == TextFormat::config)
       checker.check_flags_against_rule(*evaluation);
-  return checker.take_decisions();
+  return checker.take_results();
 }
 
 }  // namespace tempo_admission::policy

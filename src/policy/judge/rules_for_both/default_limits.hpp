@@ -5,17 +5,17 @@
 
 #include <vector>
 
-#include "policy/judge/files/files_of_write.hpp"
-#include "tempo_admission/policy/decision.hpp"
+#include "policy/judge/checked_files.hpp"
+#include "policy/verdict/rule_result.hpp"
 
 namespace tempo_admission::policy {
 
 // Checks the defaults, flags and overrides API of the Tempo installation to which the reviewed
 // ConfigMap belongs.
 //
-// Returns the findings as one Decision for each rule, for the caller to merge. A rule can have
+// Returns one result for each rule that has findings. A rule can have
 // findings without selecting the ConfigMap. For example, a rule may select only the ConfigMap with
 // the overrides, and still limit the defaults in the ConfigMap with tempo.yaml.
-[[nodiscard]] std::vector<Decision> check_default_limits(FilesOfWrite& files);
+[[nodiscard]] std::vector<RuleResult> check_default_limits(const CheckedFiles& checked);
 
 }  // namespace tempo_admission::policy

@@ -1,8 +1,10 @@
 #include "policy/judge/rules_for_both/half_upgrade.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
+#include "policy/judge/checked_files.hpp"
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/readings.hpp"
@@ -23,10 +25,10 @@ namespace {
 
 // Returns the finding that refuses an upgrade to Tempo 3, or null.
 const Finding* find_finding_that_refuses_tempo_3_upgrade(const Review& review,
-                                                         const Decision& decision) {
-  const auto refusal = std::ranges::find_if(decision.findings, denies);
+                                                         const ReviewResult& result) {
+  const auto refusal = std::ranges::find_if(result.findings, denies);
   // A preflight copy or a dry run is refused before any part of the upgrade is stored.
-  if (refusal == decision.findings.end() || review.is_of_copy || review.request.dry_run)
+  if (refusal == result.findings.end() || review.is_of_copy || review.request.dry_run)
     return nullptr;
   const auto version_of = [](const kube::Object& object) {
     return tempo::parse_version(object.labels().find(kube::version_label).value_or(""));
@@ -41,43 +43,45 @@ const Finding* find_finding_that_refuses_tempo_3_upgrade(const Review& review,
 
 }  // namespace
 
-void warn_of_half_upgrade(const Review& review, Decision& decision) {
+std::optional<Finding> check_half_upgrade(const Review& review, const ReviewResult& result) {
   // A tempo.yaml in the same ConfigMap is refused together with the overrides.
-  if (!has_config_elsewhere(review)) return;
-  const Finding* refusal = find_finding_that_refuses_tempo_3_upgrade(review, decision);
-  if (refusal == nullptr) return;
+  if (!has_config_elsewhere(review)) return std::nullopt;
+  const Finding* refusal = find_finding_that_refuses_tempo_3_upgrade(review, result);
+  if (refusal == nullptr) return std::nullopt;
   Diagnostic warning = diagnostic(
       code::change_not_known, Position(),
       "a 2.x compactor keeps 14 days on the tempo.yaml of this upgrade, once it restarts",
       "roll back or finish the upgrade, or scale that workload to 0");
-  review.collector().add({.rule = refusal->rule,
-                          .mode = review.model.loss_mode,
-                          .key = refusal->key,
-                          .what = std::move(warning),
-                          .evidence = {Evidence::advice}},
-                         decision);
+  return Finding{.rule = refusal->rule,
+                 .mode = review.model.loss_mode,
+                 .key = refusal->key,
+                 .what = std::move(warning),
+                 .evidence = {Evidence::advice}};
 }
 
-void warn_of_stranded_tenants(const Review& review, const FilesOfWrite& files, Decision& decision) {
-  if (review.neighbour == nullptr) return;
-  const Finding* refusal = find_finding_that_refuses_tempo_3_upgrade(review, decision);
-  if (refusal == nullptr) return;
-  const TempoFile running_config = files.get_from_reviewed_object(TextFormat::config, Side::stored);
+std::optional<Finding> check_stranded_tenants(const CheckedFiles& checked,
+                                              const ReviewResult& result) {
+  const Review& review = checked.review();
+  const FilesOfWrite& files = checked.files();
+  if (review.neighbour == nullptr) return std::nullopt;
+  const Finding* refusal = find_finding_that_refuses_tempo_3_upgrade(review, result);
+  if (refusal == nullptr) return std::nullopt;
+  const TempoFile running_config =
+      checked.get_from_reviewed_object(TextFormat::config, Side::stored);
   const ReadConfig* config = running_config.config();
-  if (config == nullptr || !files.is_same_installation(*config)) return;
+  if (config == nullptr || !files.is_same_installation(*config)) return std::nullopt;
   TempoFile overrides = files.in_neighbour(TextFormat::overrides);
   overrides.version = running_config.version;
-  if (!overrides.is_refused()) return;
+  if (!overrides.is_refused()) return std::nullopt;
   Diagnostic warning = diagnostic(code::manifest_would_not_start, Position(),
                                   "the running Tempo 2 would not start again with the tenants in " +
                                       in_quotes(review.neighbour->name),
                                   "roll back or finish the upgrade before a pod restarts");
-  review.collector().add({.rule = refusal->rule,
-                          .mode = refusal->mode,
-                          .key = refusal->key,
-                          .what = std::move(warning),
-                          .evidence = {Evidence::advice}},
-                         decision);
+  return Finding{.rule = refusal->rule,
+                 .mode = refusal->mode,
+                 .key = refusal->key,
+                 .what = std::move(warning),
+                 .evidence = {Evidence::advice}};
 }
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,6 @@
 #include "policy/judge/rules_for_both/inherited_retention.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <set>
 #include <string>
@@ -8,6 +9,7 @@
 #include <vector>
 
 #include "policy/change/retention_and_storage.hpp"
+#include "policy/judge/checked_files.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
@@ -36,13 +38,12 @@ std::vector<Limit> retention_limits_without_conflicts(const ConfigMapUnderRule& 
 }
 
 // Checks the two files against the policy's limits on retention, and adds the findings to
-// `evaluation`. A finding that any rule already has is not repeated.
+// `findings`. A finding that any rule already has is not repeated.
 class InheritedRetentionChecker {
  public:
-  explicit InheritedRetentionChecker(ConfigMapUnderRule& evaluation) : evaluation_(evaluation) {
-    for (ConfigMapUnderRule* other_evaluation : evaluation.files.evaluations())
-      reported_.merge(other_evaluation->broken_retentions);
-  }
+  InheritedRetentionChecker(const CheckedFiles& checked, const ConfigMapUnderRule& evaluation,
+                            TenantFindings& findings)
+      : checked_(checked), evaluation_(evaluation), findings_(findings) {}
 
   // Checks the retentions if no second ConfigMap is fetched. Tempo's other file is then in the same
   // ConfigMap, or the caller has supplied it.
@@ -53,7 +54,7 @@ class InheritedRetentionChecker {
     if (!evaluation_.was_selected) return;
     Effort& budget = evaluation_.readings.after.effort();
     const TempoFile other_file =
-        evaluation_.files.find(other_tempo_file_format(evaluation_.rule.format), Side::written);
+        checked_.find(other_tempo_file_format(evaluation_.rule.format), Side::written);
     const FileChange files = other_file.origin == TempoFile::Origin::setup
                                  ? object_change.with_unchanged_file(other_file)
                                  : object_change;
@@ -63,10 +64,12 @@ class InheritedRetentionChecker {
       add_finding(evaluation_.rule.mode, {.diagnostic = yaml::too_costly(budget, Position())});
   }
 
-  void check_with_neighbour(Neighbour& neighbour, const FileChange& object_change) {
+  void check_with_neighbour(Neighbour& neighbour, const FileChange& object_change,
+                            Effort& stored_budget) {
     if (!neighbour.stored.object().present()) return;
     fetched_format_ = neighbour.rule.format;
-    if (const auto files = evaluation_.files.add_file_from_neighbour(object_change))
+    if (const auto files =
+            complete_from_neighbour(object_change, checked_.files(), neighbour, stored_budget))
       check_files(*files, neighbour.effort);
     if (neighbour.effort.is_spent()) neighbour.should_report_unread = true;
   }
@@ -111,7 +114,7 @@ class InheritedRetentionChecker {
     Finding finding{
         .mode = mode, .key = key_, .what = std::move(violation.diagnostic), .evidence = evidence};
     const bool is_reported = mark_reported_if_new(finding) &&
-                             evaluation_.findings.add(std::move(finding), {.path = retention_path});
+                             findings_.add(std::move(finding), {.path = retention_path});
     // If the tenants come from a fetched ConfigMap, stop after one finding. The number of findings
     // must not reveal how many tenants that ConfigMap has.
     const bool are_tenants_fetched = fetched_format_ == TextFormat::overrides;
@@ -120,35 +123,42 @@ class InheritedRetentionChecker {
 
   // Returns false if an earlier finding has the same mode, code and tenant.
   bool mark_reported_if_new(const Finding& finding) {
-    return reported_.emplace(finding.mode, finding.what.code, finding.what.tenant_name).second;
+    std::tuple identity(finding.mode, finding.what.code, finding.what.tenant_name);
+    const auto has_it = [&](const ConfigMapUnderRule* evaluation) {
+      return evaluation->broken_retentions.contains(identity);
+    };
+    return std::ranges::none_of(checked_.evaluations(), has_it) &&
+           reported_.insert(std::move(identity)).second;
   }
 
-  ConfigMapUnderRule& evaluation_;
+  const CheckedFiles& checked_;
+  const ConfigMapUnderRule& evaluation_;
+  TenantFindings& findings_;
   std::string key_ = evaluation_.rule.keys.front();  // Findings are reported at this data key.
   // The kind of file that comes from a fetched ConfigMap, if any does.
   std::optional<TextFormat> fetched_format_;
-  // The mode, the code and the tenant of each finding so far.
+  // The mode, the code and the tenant of each of this check's findings.
   std::set<std::tuple<Mode, std::string, std::string>> reported_;
 };
 
 }  // namespace
 
-void note_inherited_retention(FilesOfWrite& files) {
+void note_inherited_retention(CheckedFiles& checked, Effort& stored_budget) {
   // The findings point at tenants' entries, so they are reported on the overrides file if the
   // object has one.
-  ConfigMapUnderRule* evaluation = files.find_rule_evaluation(TextFormat::overrides);
-  if (evaluation == nullptr) evaluation = files.find_rule_evaluation(TextFormat::config);
+  const ConfigMapUnderRule* evaluation = checked.find_rule_evaluation(TextFormat::overrides);
+  if (evaluation == nullptr) evaluation = checked.find_rule_evaluation(TextFormat::config);
   if (evaluation == nullptr || !evaluation->judges_new() ||
       evaluation->limits_here(evaluation->model.retention).empty())
     return;
-  const FileChange change = files.get_from_reviewed_object();
+  const FileChange change = checked.get_from_reviewed_object();
   // Unchanged files can have only old violations. Skip them if the rule tolerates old errors.
   const bool is_all_tolerated =
       evaluation->was_selected && evaluation->has_ratchet() && change.before.is_same(change.after);
   if (is_all_tolerated || change.after.is_unreadable()) return;
-  InheritedRetentionChecker checker(*evaluation);
+  InheritedRetentionChecker checker(checked, *evaluation, checked.findings_of(*evaluation));
   if (Neighbour* neighbour = evaluation->review.neighbour)
-    checker.check_with_neighbour(*neighbour, change);
+    checker.check_with_neighbour(*neighbour, change, stored_budget);
   else
     checker.check_with_files_at_hand(change);
 }

@@ -3,12 +3,14 @@
 // both files together show whether that tenant meets the limit.
 #pragma once
 
-#include "policy/judge/files/files_of_write.hpp"
+#include "policy/judge/checked_files.hpp"
+#include "tempo_admission/base/effort.hpp"
 
 namespace tempo_admission::policy {
 
 // Checks the inherited retentions against the policy's limits, if both files are available. Each
-// violation is added to one of `files.evaluations()`, unless a rule has already reported it.
-void note_inherited_retention(FilesOfWrite& files);
+// violation is added to `checked`, unless a rule has already reported it. The rest of
+// `stored_budget` may move to the fetched ConfigMap.
+void note_inherited_retention(CheckedFiles& checked, Effort& stored_budget);
 
 }  // namespace tempo_admission::policy

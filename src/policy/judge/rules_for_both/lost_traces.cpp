@@ -16,6 +16,7 @@
 #include "policy/change/losses.hpp"
 #include "policy/change/removal_digests.hpp"
 #include "policy/change/retention_and_storage.hpp"
+#include "policy/judge/checked_files.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/change_record.hpp"
 #include "policy/judge/files/files_of_write.hpp"
@@ -74,8 +75,7 @@ bool charge_budget_for_trace_loss_check(const FilePair& before, const FilePair& 
 LossCause cause_for_removed_config() {
   static const Setting unknown{.missing = "the next tempo.yaml cannot be compared with this one"};
   LossCause cause = cause_for_unknown_setting(LossCause::Kind::config_file, unknown);
-  cause.evidence.add(Evidence::certain_if_strict);
-  cause.evidence.add(Evidence::incomplete);
+  cause.evidence.add(Evidence::unverifiable);
   return cause;
 }
 
@@ -83,10 +83,10 @@ LossCause cause_for_removed_config() {
 class UpdateComparison {
  public:
   UpdateComparison(const ConfigMapUnderRule& config_map, const FilePair& before,
-                   const FilePair& after)
+                   const FilePair& after, Effort& stored_budget)
       : review_(config_map.review),
         files_(config_map.files),
-        budget_for_stored_files_(config_map.readings.before.effort()),
+        budget_for_stored_files_(stored_budget),
         before_(before),
         after_(after) {}
 
@@ -105,7 +105,7 @@ class UpdateComparison {
       causes = recompute_causes_with_neighbour(std::move(causes));
     for (LossCause& cause : causes) {
       cause.hidden = loss_details_to_redact(cause);
-      mark_if_known_retention_is_replaced(cause);
+      if (needs_unread_neighbour(cause)) cause.evidence.add(Evidence::unread_neighbour);
       if (is_harmless_undo(cause)) cause.evidence.add(Evidence::undo);
     }
     add_losses_that_last_until_pods_restart(causes);
@@ -138,9 +138,7 @@ class UpdateComparison {
                            .before = &old_path,
                            .after = &new_path,
                            .missing = "the tenants may get shorter retentions"};
-    changed_path.evidence.add(Evidence::certain_if_strict);
-    // A move from /a/overrides.yaml to /b/overrides.yaml is harmless if the mount moves too.
-    if (means_own_file) changed_path.evidence.add(Evidence::incomplete);
+    changed_path.evidence.add(Evidence::unverifiable);
     // The changed path is more informative than the `unseen_overrides` cause, and replaces it.
     std::erase_if(causes, is_about_unseen_entries);
     causes.push_back(std::move(changed_path));
@@ -157,11 +155,10 @@ class UpdateComparison {
   // Returns whether the ConfigMap with Tempo's other file can change the result, in one of two
   // ways:
   // - It can settle an uncertain loss of retention.
-  // - Its overrides can show that no tenant uses a shortened default. This counts only if the
-  //   webhook would refuse a later harmful edit of those overrides (`is_guarded`).
+  // - Its overrides can show that no tenant uses a shortened default.
   [[nodiscard]] bool can_neighbour_change_result(const std::vector<LossCause>& causes) const {
     if (review_.neighbour == nullptr) return false;
-    const bool may_refute = review_.neighbour->is_guarded && after_.has_config();
+    const bool may_refute = after_.has_config();
     return std::ranges::any_of(causes, [&](const LossCause& cause) {
       return cause.is_about_retention() && (may_refute || !cause.is_certain());
     });
@@ -173,7 +170,8 @@ class UpdateComparison {
     Neighbour& neighbour = *review_.neighbour;
     if (after_.has_config() && !files_.is_same_installation(object_alone_.after.overrides_path))
       return causes_alone;
-    const auto both_files = files_.add_file_from_neighbour({.before = before_, .after = after_});
+    const auto both_files = complete_from_neighbour({.before = before_, .after = after_}, files_,
+                                                    neighbour, budget_for_stored_files_);
     if (!both_files) return causes_alone;
     if (!charge_budget_for_trace_loss_check(both_files->before, both_files->after, review_.model,
                                             neighbour.effort)) {
@@ -187,8 +185,7 @@ class UpdateComparison {
     if (!files_.is_same_installation(states.after.overrides_path)) return causes_alone;
     return merge_single_and_both_file_causes(
         std::move(causes_alone),
-        find_loss_causes(states.before, states.after, review_.request.namespace_name),
-        neighbour.is_guarded ? NeighbourTrust::guarded : NeighbourTrust::unguarded);
+        find_loss_causes(states.before, states.after, review_.request.namespace_name));
   }
 
   // Returns which details of the loss (old value, new value, tenant name) are known only from the
@@ -209,8 +206,9 @@ class UpdateComparison {
   }
 
   // Returns which details of the loss must be kept out of messages. They come from a fetched
-  // ConfigMap, which the user may have no right to read.
+  // ConfigMap, which the user may have no right to read, or from a Secret.
   [[nodiscard]] LossCause::HiddenDetails loss_details_to_redact(const LossCause& cause) const {
+    if (review_.request.is_core("Secret")) return {.before = true, .after = true, .tenant = true};
     const LossCause::HiddenDetails from_neighbour = details_known_only_from_neighbour(cause);
     if (!review_.is_of_copy) return from_neighbour;
     // A preflight copy is compared with the real ConfigMap, which was fetched too. So the old
@@ -220,14 +218,17 @@ class UpdateComparison {
             .tenant = is_tenant_absent_from(object_alone_.after, cause)};
   }
 
-  // Flags the cause if the old retention is known, so that a strict policy can treat a change to an
-  // unknown retention as a certain loss. The flag is named after the usual reason: the new
-  // retention is in a ConfigMap that was not read.
-  void mark_if_known_retention_is_replaced(LossCause& cause) const {
-    if (!review_.fetched.may_read_config_maps)
-      return;  // The webhook could then never look up the new retention.
-    if (cause.kind == LossCause::Kind::retention && cause.before->is_known())
-      cause.evidence.add(Evidence::unread_neighbour);
+  // Returns whether the cause is refused like a certain loss although one of its two retentions is
+  // unknown, usually because that one is in a file that was not read.
+  [[nodiscard]] bool needs_unread_neighbour(const LossCause& cause) const {
+    // A webhook that reads no ConfigMaps could never look up the other retention.
+    if (!review_.fetched.may_read_config_maps || cause.kind != LossCause::Kind::retention)
+      return false;
+    if (cause.before->is_known()) return true;
+    // A tenant's first entry may cut the retention that the tenant has had from tempo.yaml. If that
+    // file is in a Secret, nobody else would notice.
+    return cause.adds_overrides && cause.after->is_known() && has_config_elsewhere(review_) &&
+           review_.neighbour->should_report_unread;
   }
 
   // Returns whether the loss only reverts the ConfigMap's last change, as a rollback does. Such a
@@ -240,6 +241,9 @@ class UpdateComparison {
     const bool depends_on_neighbour =
         cause.is_about_retention() && !has_all_files && !is_set_in_reviewed_entry;
     if (!depends_on_neighbour) return true;
+    // A webhook that reads no ConfigMaps refuses no loss that needs both files. To refuse the undo
+    // would protect nothing, and would break every rollback.
+    if (!review_.fetched.may_read_config_maps) return true;
     // The undo restores the old retention only if Tempo's other ConfigMap has not shortened it
     // since.
     return review_.history->is_retention_kept_by_neighbour() &&
@@ -270,7 +274,6 @@ class UpdateComparison {
                           state_until_restart_.emplace(interim_files.retention_and_storage()))) {
       if (!is_worse_than_lasting_loss(interim)) continue;
       interim.lasts_until_restart = true;
-      interim.evidence.add(Evidence::incomplete);
       if (review_.is_of_copy) interim.hidden = {.before = true, .after = true, .tenant = true};
       causes.push_back(interim);
     }
@@ -315,7 +318,8 @@ class UpdateComparison {
 // Returns `evaluation` if the stored ConfigMap is known to be Tempo's, and null otherwise. It is
 // known to be Tempo's if the rule selected it, or if it was recognized by its files although it
 // lacks Tempo's label.
-ConfigMapUnderRule* keep_if_stored_object_belongs_to_tempo(ConfigMapUnderRule* evaluation) {
+const ConfigMapUnderRule* keep_if_stored_object_belongs_to_tempo(
+    const ConfigMapUnderRule* evaluation) {
   return evaluation != nullptr && (evaluation->was_selected || evaluation->is_unlabelled)
              ? evaluation
              : nullptr;
@@ -326,10 +330,10 @@ bool needs_loss_check(const ConfigMapUnderRule& config_map) {
          config_map.model.loss_mode != Mode::off;
 }
 
-FileChange select_files_to_compare(const FilesOfWrite& files) {
-  FileChange change = files.get_from_reviewed_object();
+FileChange select_files_to_compare(const CheckedFiles& checked) {
+  FileChange change = checked.get_from_reviewed_object();
   for (const TextFormat format : {TextFormat::config, TextFormat::overrides})
-    if (keep_if_stored_object_belongs_to_tempo(files.find_rule_evaluation(format)) == nullptr)
+    if (keep_if_stored_object_belongs_to_tempo(checked.find_rule_evaluation(format)) == nullptr)
       change = change.with_unchanged_file({.format = format});
   // Treat a file as unchanged if it cannot be compared, so that the losses from the other file are
   // still found. That applies to an unreadable file, and to a newly added tempo.yaml.
@@ -349,7 +353,7 @@ bool is_storage_backend_path(std::string_view path) {
 
 // Returns the errors for which the write is refused even if its losses are confirmed.
 std::vector<const Diagnostic*> collect_errors_unrelated_to_losses(
-    std::span<ConfigMapUnderRule* const> evaluations, const FilePair& new_files) {
+    std::span<const ConfigMapUnderRule* const> evaluations, const FilePair& new_files) {
   std::vector<const Diagnostic*> errors;
   for (const ConfigMapUnderRule* evaluation : evaluations)
     std::ranges::copy(evaluation->findings.refusals(), std::back_inserter(errors));
@@ -378,8 +382,8 @@ void drop_losses_from_invalid_values(const std::vector<const Diagnostic*>& error
 // Drops the uncertain losses from removing the entries of other teams' tenants. A rule can forbid a
 // namespace to have such entries, so removing one obeys the policy. This applies only to rules
 // whose mode is at least as strict as the policy's `lossMode`.
-void drop_uncertain_losses_of_other_teams_tenants(std::span<ConfigMapUnderRule* const> evaluations,
-                                                  std::vector<LossCause>& causes) {
+void drop_uncertain_losses_of_other_teams_tenants(
+    std::span<const ConfigMapUnderRule* const> evaluations, std::vector<LossCause>& causes) {
   for (const ConfigMapUnderRule* evaluation : evaluations) {
     if (evaluation->rule.mode < evaluation->model.loss_mode) continue;
     std::erase_if(causes, [&](const LossCause& cause) {
@@ -421,22 +425,22 @@ bool was_overrides_file_read(const FilePair& files, const ConfigMapUnderRule& co
 
 }  // namespace
 
-void note_lost_traces(const FilesOfWrite& files) {
-  ConfigMapUnderRule* config_evaluation =
-      keep_if_stored_object_belongs_to_tempo(files.find_rule_evaluation(TextFormat::config));
-  ConfigMapUnderRule* overrides_evaluation =
-      keep_if_stored_object_belongs_to_tempo(files.find_rule_evaluation(TextFormat::overrides));
-  ConfigMapUnderRule* primary =
+std::vector<AssignedFinding> find_lost_traces(const CheckedFiles& checked, Effort& stored_budget) {
+  const ConfigMapUnderRule* config_evaluation =
+      keep_if_stored_object_belongs_to_tempo(checked.find_rule_evaluation(TextFormat::config));
+  const ConfigMapUnderRule* overrides_evaluation =
+      keep_if_stored_object_belongs_to_tempo(checked.find_rule_evaluation(TextFormat::overrides));
+  const ConfigMapUnderRule* primary =
       config_evaluation != nullptr ? config_evaluation : overrides_evaluation;
-  if (primary == nullptr || !needs_loss_check(*primary)) return;
-  const auto [before, after] = select_files_to_compare(files);
-  if (before.is_same(after)) return;
-  UpdateComparison comparison(*primary, before, after);
+  if (primary == nullptr || !needs_loss_check(*primary)) return {};
+  const auto [before, after] = select_files_to_compare(checked);
+  if (before.is_same(after)) return {};
+  UpdateComparison comparison(*primary, before, after, stored_budget);
   std::vector<LossCause> causes = comparison.find_causes();
-  const auto errors = collect_errors_unrelated_to_losses(files.evaluations(), after);
+  const auto errors = collect_errors_unrelated_to_losses(checked.evaluations(), after);
   drop_losses_from_invalid_values(errors, causes);
-  drop_uncertain_losses_of_other_teams_tenants(files.evaluations(), causes);
-  if (causes.empty()) return;
+  drop_uncertain_losses_of_other_teams_tenants(checked.evaluations(), causes);
+  if (causes.empty()) return {};
   // Tempo can refuse a readable file, for example for one unknown field. No traces are lost until
   // the file is fixed, so a warning describes the losses only as possible.
   if (after.is_refused()) mark_uncertain_unless_policy_refuses_losses(causes, primary->model);
@@ -444,15 +448,17 @@ void note_lost_traces(const FilesOfWrite& files) {
   context.was_overrides_file_read = was_overrides_file_read(after, *primary);
   RemovalDigests removals(before.overrides.tenants(), after.overrides.tenants());
   if (!after.has_config()) context.removals = &removals;
+  std::vector<AssignedFinding> findings;
   for (Loss& loss : build_loss_findings(primary->model, context, std::move(causes))) {
-    ConfigMapUnderRule* file_evaluation =
+    const ConfigMapUnderRule* file_evaluation =
         loss.file == TextFormat::config ? config_evaluation : overrides_evaluation;
     // The loss is located in the fetched ConfigMap, so its position would mean nothing here.
     if (file_evaluation == nullptr) loss.finding.what.position = Position();
-    ConfigMapUnderRule& reporting = file_evaluation != nullptr ? *file_evaluation : *primary;
+    const ConfigMapUnderRule& reporting = file_evaluation != nullptr ? *file_evaluation : *primary;
     loss.finding.key = after.file(reporting.rule.format).key;
-    reporting.findings.add(std::move(loss.finding), loss.handling);
+    findings.push_back({reporting.rule_index(), std::move(loss.finding), loss.handling});
   }
+  return findings;
 }
 
 }  // namespace tempo_admission::policy

@@ -2,13 +2,17 @@
 // drops from 90 to 14 days.
 #pragma once
 
-#include "policy/judge/files/files_of_write.hpp"
+#include <vector>
+
+#include "policy/judge/checked_files.hpp"
+#include "tempo_admission/base/effort.hpp"
 
 namespace tempo_admission::policy {
 
-// Compares the stored ConfigMap with the new one, and reports each loss of traces under the rule
-// for the file that causes it. Call this after the policy's rules have checked the ConfigMap. Files
-// that are too large to compare count as a possible loss.
-void note_lost_traces(const FilesOfWrite& files);
+// Compares the stored ConfigMap with the new one, and returns each loss of traces under the rule
+// for the file that causes it. The comparison is charged to `stored_budget`, whose rest may then
+// move to the fetched ConfigMap. Files that are too large to compare count as a possible loss.
+[[nodiscard]] std::vector<AssignedFinding> find_lost_traces(const CheckedFiles& checked,
+                                                            Effort& stored_budget);
 
 }  // namespace tempo_admission::policy

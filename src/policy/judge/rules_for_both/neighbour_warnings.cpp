@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "policy/judge/checked_files.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
@@ -17,14 +18,12 @@
 #include "policy/judge/rules_for_both/both_files.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/position.hpp"
-#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/disclosure.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
-#include "tempo_admission/policy/rule_for_file.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -62,39 +61,21 @@ Diagnostics check_file_pair(const FilePair& files, const ConfigMapUnderRule& con
   return warnings;
 }
 
-std::string scan_command_hint(const Review& review) {
-  return "for details, run: " + scan_command(review.request.namespace_name).text();
-}
-
 // Returns whether the warning says that a tenant's entry does not inherit the defaults, and those
 // defaults are in a fetched tempo.yaml.
 bool is_about_defaults_not_inherited(const Review& review, const Diagnostic& warning) {
   return warning.code == code::configmap_defaults_lost.code && has_config_elsewhere(review);
 }
 
-// Replaces the warning's text with generic wording, so that it cannot quote the fetched ConfigMap.
-// A tenant in that ConfigMap is identified only by its line number.
-void redact_details_of_neighbour(const Review& review, Diagnostic& warning) {
-  const std::string quoted_name = in_quotes(review.neighbour->name);
-  warning.message = meaning_of(warning);
-  warning.hint = advice_for(warning.detail);
-  if (warning.hint.empty() && is_about_defaults_not_inherited(review, warning)) {
-    warning.message = "the entry does not inherit overrides.defaults";
-    warning.hint = "copy those settings, such as processors, into the entry";
-  }
-  if (warning.hint.empty()) warning.hint = scan_command_hint(review);
-  warning.edits.clear();
-  warning.offending_value.clear();
-  // The position, the tenant and the path refer to the overrides file. They need hiding only if
-  // that file was fetched.
-  const bool neighbour_holds_overrides = !has_config_elsewhere(review);
-  if (!neighbour_holds_overrides) return;
-  if (warning.position.known())
-    warning.message.insert(
-        0, "line " + std::to_string(warning.position.line) + " of " + quoted_name + ": ");
-  warning.position = Position();
-  warning.tenant_name.clear();
-  warning.path.clear();
+// Returns the warning in words that cannot quote the fetched ConfigMap.
+Diagnostic without_details_of_neighbour(const Review& review, const Diagnostic& warning) {
+  Diagnostic hidden = has_config_elsewhere(review)
+                          ? hidden_for_fetched_config(warning)
+                          : hidden_for_fetched_overrides(warning, review.neighbour->name);
+  hidden.advises_scan = hidden.hint.empty();
+  if (hidden.advises_scan)
+    hidden.hint = "for details, run: " + scan_command(review.request.namespace_name).text();
+  return hidden;
 }
 
 // Marks the warnings that the stored file had too, and puts the new ones first.
@@ -108,47 +89,52 @@ Diagnostics mark_preexisting_warnings(Diagnostics warnings, const Diagnostics& s
   return warnings;
 }
 
-// Reports the first few warnings. The user is not told how many were omitted or suppressed, because
+// Returns the first few warnings. The user is not told how many were omitted or suppressed, because
 // that would reveal how many tenants the fetched ConfigMap has.
-void report_redacted_cross_file_warnings(Diagnostics warnings, const TempoFile& new_file,
-                                         ConfigMapUnderRule& config_map) {
+std::vector<AssignedFinding> redacted_cross_file_warnings(const Diagnostics& warnings,
+                                                          const TempoFile& new_file,
+                                                          const ConfigMapUnderRule& config_map) {
   constexpr std::size_t max_neighbour_warnings = 20;
-  std::size_t reported_count = 0;
+  std::vector<AssignedFinding> findings;
   std::set<std::tuple<std::string, Detail, bool>> reported_kinds;
-  for (Diagnostic& warning : warnings) {
+  for (const Diagnostic& warning : warnings) {
     // If the overrides were fetched, their tenants and fields are redacted. Warnings of one kind
     // would then differ only in their line numbers, so only the first is reported.
     const bool is_repeat =
         !reported_kinds.emplace(warning.code, warning.detail, warning.is_old).second;
     if (is_repeat && !has_config_elsewhere(config_map.review)) continue;
-    if (reported_count++ == max_neighbour_warnings) return;
-    redact_details_of_neighbour(config_map.review, warning);
+    if (findings.size() == max_neighbour_warnings) break;
     // `Evidence::advice` keeps the finding a warning, whatever the rule's mode is.
-    config_map.findings.note(new_file.text->key, std::move(warning),
-                             {Evidence::advice, Evidence::fetched_file});
+    findings.push_back({config_map.rule_index(),
+                        {.mode = config_map.rule.mode,
+                         .key = new_file.text->key,
+                         .what = without_details_of_neighbour(config_map.review, warning),
+                         .evidence = {Evidence::advice, Evidence::fetched_file}}});
   }
+  return findings;
 }
 
 }  // namespace
 
 // If the write changes the file, checks it together with Tempo's other file in the fetched
 // ConfigMap.
-void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files) {
-  ConfigMapUnderRule* evaluation =
-      files.find_rule_evaluation(other_tempo_file_format(neighbour.rule.format));
-  if (evaluation == nullptr || !evaluation->is_selected) return;
-  ConfigMapUnderRule& config_map = *evaluation;
+std::vector<AssignedFinding> check_beside_neighbour(const CheckedFiles& checked,
+                                                    const Neighbour& neighbour) {
+  const ConfigMapUnderRule* evaluation =
+      checked.find_rule_evaluation(other_tempo_file_format(neighbour.rule.format));
+  if (evaluation == nullptr || !evaluation->is_selected) return {};
+  const ConfigMapUnderRule& config_map = *evaluation;
   // A preflight copy is a trial ConfigMap that shows whether the real write would be refused. If
   // the copy passes, the warnings are left for the real write. If the copy is refused, no real
   // write follows, so the warnings about entries that lack the defaults are given now.
   const bool is_copy = config_map.review.is_of_copy;
-  if (is_copy && config_map.findings.refusals().empty()) return;
-  const auto [before, after] = files.get_from_reviewed_object();
+  if (is_copy && config_map.findings.refusals().empty()) return {};
+  const auto [before, after] = checked.get_from_reviewed_object();
   const TempoFile& new_file = after.file(config_map.rule.format);
   const TempoFile& stored_file = before.file(config_map.rule.format);
-  if (!new_file.is_present() || stored_file.has_same_text(new_file)) return;
-  const TempoFile fetched = files.in_neighbour(neighbour.rule.format);
-  if (!fetched.is_present()) return;
+  if (!new_file.is_present() || stored_file.has_same_text(new_file)) return {};
+  const TempoFile fetched = checked.files().in_neighbour(neighbour.rule.format);
+  if (!fetched.is_present()) return {};
   Diagnostics warnings = check_file_pair(after.with_file(fetched), config_map);
   std::erase_if(warnings, [&](const Diagnostic& warning) {
     return is_copy && !is_about_defaults_not_inherited(config_map.review, warning);
@@ -157,19 +143,17 @@ void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files
     warnings = mark_preexisting_warnings(std::move(warnings),
                                          check_file_pair(before.with_file(fetched), config_map));
   // If the checks ran out of CPU budget, their result is incomplete and is dropped.
-  if (neighbour.effort.is_spent()) return;
-  report_redacted_cross_file_warnings(std::move(warnings), new_file, config_map);
+  if (neighbour.effort.is_spent()) return {};
+  return redacted_cross_file_warnings(warnings, new_file, config_map);
 }
 
-void replace_advice_to_scan(const Review& review, Decision& decision) {
-  if (std::ranges::none_of(decision.findings, denies)) return;
-  const std::string scan_for_details = scan_command_hint(review);
-  for (Finding& finding : decision.findings) {
-    std::string& hint = finding.what.hint;
-    if (hint == scan_for_details)
-      hint = "for details, give both ConfigMaps to tempo-admission check";
-    if (hint == advice_for_other_key)
-      hint = "add the rule that tempo-admission check prints for it";
+void replace_advice_to_scan(ReviewResult& result) {
+  if (std::ranges::none_of(result.findings, denies)) return;
+  for (Finding& finding : result.findings) {
+    if (!finding.what.advises_scan) continue;
+    finding.what.hint = finding.what.code == code::configmap_other_key.code
+                            ? "add the rule that tempo-admission check prints for it"
+                            : "for details, give both ConfigMaps to tempo-admission check";
   }
 }
 

@@ -3,9 +3,10 @@
 // When a user writes one ConfigMap, the webhook fetches the other, called the neighbour.
 #pragma once
 
-#include "policy/judge/files/files_of_write.hpp"
+#include <vector>
+
+#include "policy/judge/checked_files.hpp"
 #include "policy/judge/files/neighbour.hpp"
-#include "policy/judge/review.hpp"
 #include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::policy {
@@ -13,10 +14,11 @@ namespace tempo_admission::policy {
 // Checks the written file together with Tempo's other file, which is in the fetched ConfigMap
 // `neighbour`. A mistake only gets a warning, because the user may be about to update that
 // ConfigMap too. The warnings never quote it, because the user may have no right to read it.
-void warn_beside_neighbour(const Neighbour& neighbour, const FilesOfWrite& files);
+[[nodiscard]] std::vector<AssignedFinding> check_beside_neighbour(const CheckedFiles& checked,
+                                                                  const Neighbour& neighbour);
 
-// If the decision refuses the write, changes the hints that recommend `scan` to recommend `check`.
+// If the result refuses the write, changes the hints that recommend `scan` to recommend `check`.
 // `scan` sees only stored objects, and a refused ConfigMap is not stored.
-void replace_advice_to_scan(const Review& review, Decision& decision);
+void replace_advice_to_scan(ReviewResult& result);
 
 }  // namespace tempo_admission::policy

@@ -7,6 +7,7 @@
 // retention, the "global retention" of the compactor or its successor applies. The "default
 // retention" is what a tenant without an entry ends up with in this way.
 #include "policy/judge/rules_for_both/retention_limits.hpp"
+#include "policy/tenants/bound_words.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -105,7 +106,7 @@ std::optional<Diagnostic> retention_violation(
   const auto make_violation = [&](const FindingInfo& info, const std::string& message_end) {
     Diagnostic violation = tenant_fault(info, subject + " traces " + message_end,
                                         std::string(retention.field), retention.position);
-    add_reason(violation, limit.reason);
+    add_reason(violation, reason_for_tenant(limit, ""));
     violation.offending_value = std::to_string(retention.number);
     return violation;
   };
@@ -349,7 +350,7 @@ class RetentionCheck {
         tenant_fault(code::tenants_required_field,
                      subject + " traces for a time that is not known: " + retention.missing,
                      /*path=*/std::string(), Position());
-    add_reason(warning, limit_.reason);
+    add_reason(warning, reason_for_tenant(limit_, ""));
     warning.severity = Severity::warning;
     return warning;
   }
@@ -372,6 +373,7 @@ class RetentionCheck {
     if (inherits_unknown) violation = unknown_retention_warning(retention, subject);
     if (!violation) return true;
     violation->path = std::string(entry.tenant);
+    violation->names_tenant = entry.tenant != all_without_entry;
     if (is_inherited) {
       violation->position = entry.position;
       end_hint_with(*violation, hint_to_set_retention(entry.tenant, retentions_));
@@ -478,6 +480,7 @@ class InheritanceCheck {
     const TenantBlock* entry = after_.find_tenant_block(tenant);
     const bool had_entry = before_ != nullptr && has_entry_for(tenant, *before_);
     violation->path = tenant;
+    violation->names_tenant = tenant != all_without_entry;
     violation->position = entry != nullptr ? entry->position : Position();
     end_hint_with(*violation, entry == nullptr && had_entry
                                   ? "keep the entry with its retention"

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <iterator>
 #include <list>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -170,6 +171,15 @@ FieldLimits BindingLimits::of(const tempo::Tenant& tenant, std::string_view path
   // The caller will compare the limits' values, so the budget is charged for that in advance.
   if (!budget.charge_for_comparing_values(limits.written)) return FieldLimits();
   return limits;
+}
+
+std::set<std::string> BindingLimits::limited_paths() {
+  if (!limits_of_file_) limits_of_file_ = collect_limits_of_file();
+  std::set<std::string> paths;
+  for (const Limit& limit : *limits_of_file_)
+    if (!limit.path.empty() && limit.versions.contains(config_map_.new_version.version))
+      paths.emplace(constrained_tenant_field(limit));
+  return paths;
 }
 
 }  // namespace tempo_admission::policy

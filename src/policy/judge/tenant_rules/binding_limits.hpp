@@ -6,6 +6,8 @@
 
 #include <list>
 #include <optional>
+#include <set>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -31,6 +33,8 @@ class BindingLimits {
   // - `refusing` has only the constraints that can refuse a write. A suppressed `max` is left out.
   // The result is valid until the next call. It is empty if the CPU budget runs out.
   [[nodiscard]] FieldLimits of(const tempo::Tenant& tenant, std::string_view path);
+  // Returns the fields and sections that have a limit for any tenant.
+  [[nodiscard]] std::set<std::string> limited_paths();
 
  private:
   // Returns the limits on this file, for all tenants and fields, whose mode is at least `mode_`.

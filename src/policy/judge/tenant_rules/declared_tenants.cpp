@@ -181,8 +181,11 @@ class DeclaredJudge {
     if (!effort.spend(
             steps_for_names(config_map_.rule, owning_namespace(config_map_.review), names),
             "checking the names of tenants") ||
-        !effort.spend(steps_to_compare(judgement), comparing))
-      return note_content(key, yaml::too_costly(effort, {}));
+        !effort.spend(steps_to_compare(judgement), comparing)) {
+      Diagnostic problem = yaml::too_costly(effort, {});
+      problem.hint = hint_on_costly_policy;
+      return note_content(key, problem);
+    }
     check_names(
         config_map_.rule, owning_namespace(config_map_.review), names, [&](const Diagnostic& what) {
           // A revocation has no new name.

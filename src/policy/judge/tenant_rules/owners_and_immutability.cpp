@@ -11,6 +11,7 @@
 #include "policy/judge/text_kinds.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/change_control.hpp"
+#include "policy/verdict/rule_result.hpp"
 #include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -56,12 +57,12 @@ void check_new_owner(ConfigMapUnderRule& config_map) {
       true;  // The rule selects the old object, as in the real request.
   const auto run_usual_checks = kind_of(simulated_deletion.rule.format).check;
   run_usual_checks(simulated_deletion);
-  std::move(simulated_deletion.findings).close_into(simulated_deletion.decision);
+  WeighedFindings of_deletion = std::move(simulated_deletion.findings).close();
   constexpr std::string_view consequence =
       "a new ownerReference would let Kubernetes delete this ConfigMap; ";
-  for (Finding& finding : simulated_deletion.decision.findings)
+  for (Finding& finding : of_deletion.findings)
     add_finding_if_code_is_new(std::move(finding), consequence, config_map.findings);
-  for (SuppressedFinding& suppressed : simulated_deletion.decision.suppressed)
+  for (SuppressedFinding& suppressed : of_deletion.suppressed)
     add_finding_if_code_is_new(std::move(suppressed.finding), consequence, config_map.findings);
 }
 

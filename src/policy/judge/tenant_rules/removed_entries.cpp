@@ -123,6 +123,7 @@ void reword_violation_as_caused_by_removal(Diagnostic& violation, const std::str
   violation.hint = "keep the entry, unless the tenant sends no more spans";
   violation.position = Position();
   violation.tenant_name = tenant;
+  violation.names_tenant = true;
 }
 
 // The fixed costs that a removed tenant and a warning are charged to the CPU budget, which keeps a

@@ -34,17 +34,24 @@ bool is_known_scope(Version version, std::string_view scope) {
   return scope == "resource" || scope == "span" || (scope == "event" && version >= Version::v2_10);
 }
 
-// The first thing that Tempo refuses; empty if it takes the column.
-std::string fault_of(const Column& column, Version version) {
-  if (column.name.empty()) return "must have a name";
+struct ColumnFault {
+  std::string text;  // empty if Tempo takes the column
+  std::string_view quoted_value = {};
+};
+
+// The first thing that Tempo refuses.
+ColumnFault fault_of(const Column& column, Version version) {
+  if (column.name.empty()) return {"must have a name"};
   if (!is_known_type(version, column.type))
-    return "has an unknown type " + quoted_or_redacted(column.type) +
-           (version >= Version::v2_9 ? "; expected string or int" : "; expected string");
+    return {"has an unknown type " + quoted_or_redacted(column.type) +
+                (version >= Version::v2_9 ? "; expected string or int" : "; expected string"),
+            column.type};
   if (!is_known_scope(version, column.scope))
-    return "has an unknown scope " + quoted_or_redacted(column.scope) +
-           (version >= Version::v2_10 ? "; expected resource, span or event"
-                                      : "; expected resource or span");
-  return "";
+    return {"has an unknown scope " + quoted_or_redacted(column.scope) +
+                (version >= Version::v2_10 ? "; expected resource, span or event"
+                                           : "; expected resource or span"),
+            column.scope};
+  return {};
 }
 
 class Columns {
@@ -63,15 +70,17 @@ class Columns {
  private:
   // False where Tempo stops: since 2.10 it looks no further.
   bool check_column(std::size_t item, const Column& column) {
-    auto fault = fault_of(column, reading_.version());
+    auto [fault, value] = fault_of(column, reading_.version());
     const bool looks_at_all = reading_.version() >= Version::v2_10;
     if (fault.empty() && looks_at_all && !seen_.emplace(column.scope, column.name).second)
       fault = "occurs twice";
     if (fault.empty()) return true;
     add(code::config_dedicated_column, item,
-        {"dedicated column " + (column.name.empty() ? "" : quoted_or_redacted(column.name) + " ") +
-             fault + ": the storage would not start",
-         "for example {name: http.url, type: string, scope: span}"});
+        Message{"dedicated column " +
+                    (column.name.empty() ? "" : quoted_or_redacted(column.name) + " ") + fault +
+                    ": the storage would not start",
+                "for example {name: http.url, type: string, scope: span}"}
+            .quoting({column.name, value}));
     return !looks_at_all;
   }
 
@@ -83,10 +92,12 @@ class Columns {
     if (++counts_[{type, column.scope}] != most + 1) return;
     const bool starts = version >= Version::v3_0;
     add(starts ? code::config_too_many_dedicated_columns : code::config_dedicated_column, item,
-        {"too many " + (type.empty() ? "" : quoted_excerpt(type) + ' ') +
-             "columns: Tempo stores at most " + std::to_string(most) + " in scope " +
-             quoted_or_redacted(column.scope) + (starts ? "" : ", and the storage would not start"),
-         "keep the ones that are queried most"});
+        Message{"too many " + (type.empty() ? "" : quoted_excerpt(type) + ' ') +
+                    "columns: Tempo stores at most " + std::to_string(most) + " in scope " +
+                    quoted_or_redacted(column.scope) +
+                    (starts ? "" : ", and the storage would not start"),
+                "keep the ones that are queried most"}
+            .quoting({type, column.scope}));
   }
 
   void add(const FindingInfo& code, std::size_t item, const Message& message) const {

@@ -85,16 +85,19 @@ constexpr std::array<std::string_view, 2> version_paths = {"block_builder.block.
 void check_block_versions(const ConfigReading& reading) {
   const auto block = reading.text(version_paths[0]);
   if (block == reading.text(version_paths[1])) return;
-  reading.warn(code::config_block_versions, {version_paths[1], version_paths[0]},
-               {"the block builder's WAL has version " +
-                    quoted_or_redacted(reading.text(version_paths[1])) + ", but its blocks have " +
-                    quoted_or_redacted(block) + ": Tempo ignores the WAL's version",
-                "write the same version in block_builder.block and block_builder.wal"});
+  reading.warn(
+      code::config_block_versions, {version_paths[1], version_paths[0]},
+      Message{"the block builder's WAL has version " +
+                  quoted_or_redacted(reading.text(version_paths[1])) + ", but its blocks have " +
+                  quoted_or_redacted(block) + ": Tempo ignores the WAL's version",
+              "write the same version in block_builder.block and block_builder.wal"}
+          .quoting({reading.text(version_paths[1]), block}));
 }
 
 constexpr std::array<std::string_view, 2> partition_paths = {
     "block_builder.partitions_per_instance", "block_builder.assigned_partitions"};
 
+// Removing `partitions_per_instance` from Helm values would only restore the chart's number.
 void check_partitions(const ConfigReading& reading) {
   const bool is_assigned =
       std::ranges::any_of(reading.values().parts_of(partition_paths[1]),
@@ -103,7 +106,7 @@ void check_partitions(const ConfigReading& reading) {
   if (!per_instance || *per_instance <= 0 || !is_assigned) return;
   reading.warn(code::config_partition_assignment, {partition_paths[0]},
                {"'partitions_per_instance' and 'assigned_partitions' are mutually exclusive",
-                "remove one of them"});
+                "set 'partitions_per_instance' to 0, or remove 'assigned_partitions'"});
 }
 
 void check_transformations(const ConfigReading& reading) {
@@ -117,7 +120,8 @@ void check_transformations(const ConfigReading& reading) {
     reading.report().add(code::config_ast_transformation, list.item(i).source().written_at(),
                          path.at(i), [&] {
                            return Message{"unknown AST transformation " + quoted_or_redacted(name),
-                                          did_you_mean(name, known)};
+                                          did_you_mean(name, known)}
+                               .quoting({name});
                          });
   }
 }

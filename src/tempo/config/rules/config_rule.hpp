@@ -81,7 +81,7 @@ void check_bare_duration(yaml::GoNode node, const Path& path, std::string_view d
 // Gives other findings about such a number its hint: theirs take the nanoseconds for intended.
 void advise_units_first(Diagnostics& diagnostics);
 
-// Reports for overrides.defaults what the same values would get in a tenant.
+// Reports for the defaults, in either format, what the same values would get in a tenant.
 void check_default_limits(const ConfigReading& reading);
 
 // Runs every rule. The file must be one that Tempo loads.

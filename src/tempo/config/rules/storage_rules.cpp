@@ -94,6 +94,7 @@ void check_local_backend(const ConfigReading& reading) {
                Message{"local storage with target " + quoted_or_redacted(*part) +
                            ": traces are not found unless all pods share one disk",
                        "set " + in_quotes(backend) + " to an object store, or run a single binary"}
+                   .quoting({*part})
                    .about({backend}));
 }
 
@@ -119,9 +120,10 @@ void check_v2_settings(const ConfigReading& reading) {
   for (const auto path : v2_paths) {
     if (reading.number(path) == reading.default_number(path)) continue;
     reading.warn(code::config_v2_setting, {path},
-                 {in_quotes(path) + " has no effect: blocks have version " +
-                      quoted_or_redacted(reading.text(block_version)) + ", not v2",
-                  "remove the line"});
+                 Message{in_quotes(path) + " has no effect: blocks have version " +
+                             quoted_or_redacted(reading.text(block_version)) + ", not v2",
+                         "remove the line"}
+                     .quoting({reading.text(block_version)}));
   }
 }
 

@@ -20,6 +20,7 @@
 #include "tempo/config/start/start_scene.hpp"
 #include "tempo/findings/quoting.hpp"
 #include "tempo/findings/report.hpp"
+#include "tempo_admission/base/container_directory.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -93,16 +94,16 @@ std::string configured_directory(const TempoContainer& container, const Director
 // variable and so could match it.
 std::optional<FileSystem> find_file_system(const std::string& directory,
                                            const TempoContainer& container) {
-  FileSystem deepest;
-  for (const FileSystem& mount : container.file_systems) {
-    const auto mount_path = normalize_directory(mount.path);
-    if (mount_path.find('$') != mount_path.npos || directory.starts_with("/dev/"))
-      return std::nullopt;
-    if (directory.starts_with(mount_path) && mount_path.size() >= deepest.path.size())
-      deepest = {
-          .path = mount_path, .access = mount.access, .volume = mount.volume, .owner = mount.owner};
-  }
-  return deepest;
+  const auto prevents_check = [&](const FileSystem& mount) {
+    return mount.path.find('$') != mount.path.npos || directory.starts_with("/dev/");
+  };
+  if (std::ranges::any_of(container.file_systems, prevents_check)) return std::nullopt;
+  const FileSystem* mount = find_mount_containing(directory, container);
+  if (mount == nullptr) return FileSystem();
+  return FileSystem{.path = normalize_directory(mount->path),
+                    .access = mount->access,
+                    .volume = mount->volume,
+                    .owner = mount->owner};
 }
 
 // Returns whether the directory may already exist, so that Tempo can start without creating it. The

@@ -7,6 +7,7 @@
 #include "tempo/config/rules/config_rule.hpp"
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
+#include "tempo_admission/base/container_directory.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/modules.hpp"

@@ -95,9 +95,10 @@ class ProbedServer {
   }
 
   // The hint never suggests a weaker `client_auth_type`. That would let the probe pass, but would
-  // also admit every other client without a certificate.
+  // also admit every other client without a certificate. It asks for a null, because Helm would
+  // merge the chart's httpGet back into a probe that only omits it.
   [[nodiscard]] ProbeFailure client_certificate_failure(Detail detail) const {
-    const std::string tcp_probes = "replace httpGet with tcpSocket in every probe";
+    const std::string tcp_probes = "write tcpSocket and httpGet: null in every probe";
     return {.field = field_path("http_tls_config.client_auth_type"),
             .detail = detail,
             .problem = "asks a port that requires a client certificate, which the kubelet lacks",

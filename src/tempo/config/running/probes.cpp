@@ -12,6 +12,7 @@
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/quoting.hpp"
+#include "tempo_admission/base/container_directory.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -30,8 +31,10 @@ bool is_program_possibly_mounted(const std::string& program, const TempoContaine
   const bool is_name = program.find('/') == std::string::npos;
   if (is_name && container.environment.contains("PATH")) return true;
   return std::ranges::any_of(container.file_systems, [&](const FileSystem& mount) {
-    if (is_name) return (mount.path + '/').find("bin/") != std::string::npos;
-    return mount.path != "/" && (!program.starts_with('/') || program.starts_with(mount.path));
+    const std::string mount_path = normalize_directory(mount.path);
+    if (is_name) return mount_path.find("bin/") != std::string::npos;
+    return mount_path != "/" &&
+           (!program.starts_with('/') || normalize_directory(program).starts_with(mount_path));
   });
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <filesystem>
 #include <optional>
 #include <set>
 #include <string>
@@ -55,10 +54,6 @@ bool may_have_flag(std::string_view flag, const ConfigReading& reading) {
 std::string summarize_names(const std::vector<std::string_view>& names) {
   return std::string(names.front()) +
          (names.size() > 1 ? " and " + std::to_string(names.size() - 1) + " more" : "");
-}
-
-std::string normalize_directory(std::string_view path, std::string_view base_directory) {
-  return (std::filesystem::path("/") / base_directory / path / "").lexically_normal().string();
 }
 
 void report_at_field(const FindingInfo& code, std::string_view path, const Message& message,

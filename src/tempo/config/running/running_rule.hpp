@@ -91,10 +91,6 @@ struct AffectedContainers {
   }
 };
 
-// Resolves `path` against `base_directory`, and returns an absolute path with one trailing slash.
-[[nodiscard]] std::string normalize_directory(std::string_view path,
-                                              std::string_view base_directory = {});
-
 // Reports a finding at the field `path`, or where that field would be if the file lacks it.
 void report_at_field(const FindingInfo& code, std::string_view path, const Message& message,
                      const StartReport& report);

@@ -34,12 +34,13 @@ void check_forwarder(GoNode item, const Path& path, StartReport& report) {
                 "add the name that tenants use in 'forwarders', for example name: collector"});
   const auto backend = fields.text("backend");
   if (backend == "otlpgrpc" || has_env_syntax(fields.last("backend"))) return;
-  report.add(
-      code::config_unknown_value, path, fields.place_of("backend"),
-      {(backend.empty() ? "forwarder without a backend"
-                        : "unknown backend " + quoted_or_redacted(backend) + " of a forwarder") +
-           ": the distributor would not start",
-       "write backend: otlpgrpc"});
+  report.add(code::config_unknown_value, path, fields.place_of("backend"),
+             Message{(backend.empty()
+                          ? "forwarder without a backend"
+                          : "unknown backend " + quoted_or_redacted(backend) + " of a forwarder") +
+                         ": the distributor would not start",
+                     "write backend: otlpgrpc"}
+                 .quoting({backend}));
 }
 
 void check_forwarders(StartReport& report) {
@@ -60,12 +61,15 @@ void check_role(GoNode role, const Path& path, Roles& claimed, StartReport& repo
       const Roles known(known_roles.begin(), known_roles.end());
       return Message{
           "unknown role " + quoted_or_redacted(name) + " of a cache" + std::string(no_start),
-          did_you_mean(name, known), nearest_fix(name, known)};
+          did_you_mean(name, known), nearest_fix(name, known)}
+          .quoting({name});
     });
   if (is_one_of(name, claimed))
-    return report.add(code::config_contradiction, path, role,
-                      {"role " + quoted_excerpt(name) + " of two caches" + std::string(no_start),
-                       "remove it from one of them"});
+    return report.add(
+        code::config_contradiction, path, role,
+        Message{"role " + quoted_excerpt(name) + " of two caches" + std::string(no_start),
+                "remove it from one of them"}
+            .quoting({name}));
   claimed.push_back(name);
 }
 

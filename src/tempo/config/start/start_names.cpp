@@ -201,16 +201,19 @@ void report_name(const NameRow& row, std::string_view name, const ConfigValue& v
   const std::string consequence =
       ": the " + std::string(report.scene().name_of(row.modules)) + " would not start";
   const std::string what(row.what);
-  Message words{name.empty() ? "empty " + what + consequence
-                             : "unknown " + what + ' ' + quoted_or_redacted(name) + consequence,
-                did_you_mean(name, candidates)};
+  Message words =
+      Message{name.empty() ? "empty " + what + consequence
+                           : "unknown " + what + ' ' + quoted_or_redacted(name) + consequence,
+              did_you_mean(name, candidates)}
+          .quoting({name});
   if (is_one_of(name, row.names)) report.note_stop(~versions_taking(name));
   if (is_one_of(name, row.names))
     return report.add(code::config_unknown_value, row.path, value,
-                      {"Tempo " + std::string(to_string(version)) + " has no " + what + ' ' +
-                           quoted_or_redacted(name) + consequence,
-                       "remove the line to use the default; this value is valid in Tempo " +
-                           list_of(versions_taking(name))});
+                      Message{"Tempo " + std::string(to_string(version)) + " has no " + what + ' ' +
+                                  quoted_or_redacted(name) + consequence,
+                              "remove the line to use the default; this value is valid in Tempo " +
+                                  list_of(versions_taking(name))}
+                          .quoting({name}));
   const bool is_whole = row.form == Form::required || row.form == Form::optional;
   if (is_whole && !name.empty()) words.fix = nearest_fix(name, candidates);
   report.add_for(row.versions, code::config_unknown_value, row.path, value, words);
@@ -255,9 +258,11 @@ void check_target(StartReport& report) {
   const auto name = value.from == From::zero ? std::string_view() : value.node.as_string();
   if (is_target(name, version)) return;
   report.note_stop(~versions_with_target(name));
-  Message words{(name.empty() ? "empty target" : "unknown target " + quoted_or_redacted(name)) +
-                    ": Tempo would not start",
-                target_hint(name, version)};
+  Message words =
+      Message{(name.empty() ? "empty target" : "unknown target " + quoted_or_redacted(name)) +
+                  ": Tempo would not start",
+              target_hint(name, version)}
+          .quoting({name});
   if (!name.empty() && !is_target(name)) words.fix = nearest_fix(name, targets_of(version));
   report.add(code::config_unknown_value, "target", value, words);
 }

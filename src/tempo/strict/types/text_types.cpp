@@ -70,8 +70,9 @@ TypeFault not_one_of(std::string_view kind, Choices choices, GoNode node) {
   if (node.as_string().size() > longest_typo) return unexpected(node, wanted, "");
   // A field that takes nothing but these words holds no secret.
   auto fault = unexpected(node, wanted, choice_hint(choices, node.as_string()));
-  if (!looks_like_secret(node.as_string()))
-    fault->message = "expected " + wanted + ", found " + quoted_excerpt(node.as_string());
+  if (looks_like_secret(node.as_string())) return fault;
+  fault->message = "expected " + wanted + ", found " + quoted_excerpt(node.as_string());
+  fault->quoted_value = node.as_string();
   return fault;
 }
 

@@ -18,9 +18,10 @@ namespace tempo_admission::tempo {
 
 // Why Tempo refuses a value. Neither string quotes a value that can be a secret.
 struct ValueFault {
-  yaml::GoNode node;    // the value itself, or the part of it that is refused
-  std::string message;  // says what is accepted
-  std::string hint{};   // may be empty
+  yaml::GoNode node;                // the value itself, or the part of it that is refused
+  std::string message;              // says what is accepted
+  std::string hint{};               // may be empty
+  std::string_view quoted_value{};  // if the message repeats the node
 };
 
 // `node` is not keeps_old_value(): go-yaml v2 would not ask the type.

@@ -21,21 +21,20 @@ Json config(const std::string& text, const std::string& version = "3.0.3") {
   return config_map({{"tempo.yaml", text}}, version);
 }
 
+// Losses of traces have tests of their own.
 Policy enforced(const std::string& more = "", const std::string& head = "") {
-  return policy_of(policy_text(head +
+  return policy_of(policy_text("lossMode: audit\n" + head +
                                "configs:\n- name: config\n  mode: enforce\n  selector: "
                                "{matchLabels: {app.kubernetes.io/name: tempo}}\n"
                                "  key: tempo.yaml\n" +
                                more));
 }
 
-TEST(JudgeConfig, OfTheDefaultPolicyOnlyWarns) {
+TEST(JudgeConfig, OfTheDefaultPolicyRefuses) {
   const auto decision = validate(default_policy(), create(config(of_2_10)));
-  EXPECT_TRUE(decision.allowed);
+  EXPECT_FALSE(decision.allowed);
   EXPECT_EQ(decision.tempo_accepts, false);
   EXPECT_THAT(codes_of(decision), ElementsAre("config/unknown-field"));
-  EXPECT_THAT(decision.warnings, ElementsAre(HasSubstr("would be refused: ")));
-  EXPECT_THAT(audit_value(decision, "would-deny"), HasSubstr("tempo.yaml:1:1 compactor"));
 }
 
 TEST(JudgeConfig, RefusesWhatTempoWouldWhereItIsEnforced) {

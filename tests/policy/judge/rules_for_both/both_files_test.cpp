@@ -60,8 +60,8 @@ TEST(BothFiles, SayWhatATenantDoesNotInherit) {
       judged(reads_tenants + defaults, tenant("a", ", cost_attribution: {dimensions: {team: x}}"));
   ASSERT_THAT(codes_of(decision), ElementsAre("configmap/defaults-lost"));
   EXPECT_THAT(decision.findings.front().what.message,
-              HasSubstr("the defaults in tempo.yaml have compaction.block_retention, "
-                        "ingestion.max_traces_per_user, metrics_generator.processors; "));
+              HasSubstr("does not get these defaults: compaction.block_retention, "
+                        "ingestion.max_traces_per_user, metrics_generator.processors"));
 }
 
 TEST(BothFiles, NameAForwarderThatIsNotThere) {

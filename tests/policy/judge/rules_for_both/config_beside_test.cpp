@@ -15,7 +15,8 @@ using testing::Not;
 
 Policy policy_with(const std::string& of_tenants, const std::string& head = "") {
   const std::string selector = "  selector: {matchLabels: {app.kubernetes.io/name: tempo}}\n";
-  return policy_of(policy_text("mode: enforce\n" + head + "configs:\n- name: config\n" + selector +
+  return policy_of(policy_text("mode: enforce\nlossMode: off\n" + head +
+                               "configs:\n- name: config\n" + selector +
                                "  key: tempo.yaml\ntenants:\n- name: overrides\n" + selector +
                                "  key: overrides.yaml\n  format: overrides\n" + of_tenants));
 }

@@ -1,0 +1,70 @@
+// A preflight copy is checked as an update of its original. Rules therefore match the original's
+// name, existing errors are tolerated, and the original's removalAnnotation applies. If the
+// original cannot be read, the copy is checked as a creation, so existing errors refuse it too.
+#include "policy/judge/preflight_copy.hpp"
+
+#include "policy/answer/hidden_values.hpp"
+#include "policy/judge/config_map.hpp"
+#include "policy/judge/files/copies.hpp"
+#include "policy/judge/files/readings.hpp"
+#include "policy/judge/merged_results.hpp"
+#include "policy/judge/review.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/fetched_object.hpp"
+#include "tempo_admission/policy/question.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// Checks a request that the creation of a copy stands for. The original's next write is an update,
+// so the rules for updates check even a creation.
+ReviewResult check_as_original(const Review& copy, const kube::AdmissionRequest& request,
+                               TextEffort& effort) {
+  Terms terms = copy.terms;
+  terms.is_stored = true;
+  const Question question{.request = request,
+                          .phase = copy.phase,
+                          .now = copy.now,
+                          .setup = copy.setup,
+                          .terms = terms,
+                          .fetched = copy.fetched};
+  Review review{question, copy.model};
+  review.is_of_copy = true;
+  ReviewResult result = check_write(review, effort);
+  result.is_of_copy = true;
+  result.changes.clear();  // They are recorded when the original is written.
+  return result;
+}
+
+}  // namespace
+
+bool creates_preflight_copy(const Review& review) {
+  return review.request.operation == kube::Operation::create &&
+         !original_of(review, review.request.object).empty();
+}
+
+bool deletes_preflight_copy(const Review& review) {
+  return review.request.operation == kube::Operation::remove &&
+         !original_of(review, review.request.old_object).empty();
+}
+
+// Before a first install there is no original, and the copy stands for its creation.
+ReviewResult check_preflight_copy(const Review& review, TextEffort& effort) {
+  const auto creation = for_original(review, kube::Operation::create);
+  const FetchedObject original(review.fetched, creation.name);
+  if (original.object().present()) {
+    auto update = for_original(review, kube::Operation::update);
+    update.old_object = original.object();
+    ReviewResult result = check_as_original(review, update, effort);
+    forget_original(review.model, update.name, check_as_original(review, creation, effort), result);
+    return result;
+  }
+  if (!original.is_absent() && is_only_for_comparing(review.request.object)) return {};
+  ReviewResult result = check_as_original(review, creation, effort);
+  if (!original.is_absent())
+    add_object_problem(review, original_not_read(review, original.failure()), result);
+  return result;
+}
+
+}  // namespace tempo_admission::policy
