@@ -54,6 +54,7 @@ add_room(app
     report/markdown_report.cpp
     report/old_findings.cpp
     report/pending_annotations.cpp
+    report/policy_difference.cpp
     report/policy_tables.cpp
     report/readiness_report.cpp
     report/report.cpp

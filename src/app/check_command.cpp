@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -115,13 +116,55 @@ int show_render(const std::string& place, const check::Plan& plan) {
                                       "installation as 'check --render' lists it"});
 }
 
+// The errors that a comparison has reported. An update can make an error of what the check of the
+// new files alone calls a warning, and that mistake is printed only as the error.
+class ReportedChanges {
+ public:
+  void add(const CheckReport& changes) {
+    for (const CheckResult& result : changes.results)
+      for (const ReportedFinding& reported : result.findings)
+        if (reported.in_file && reported.finding.what.severity == Severity::error)
+          installations_[key_of(result, reported)].insert(result.installation);
+  }
+
+  void drop_repeats(CheckReport& report) const {
+    if (installations_.empty()) return;
+    for (CheckResult& result : std::exchange(report.results, {})) {
+      const bool had_findings = !result.findings.empty();
+      for (ReportedFinding& reported : std::exchange(result.findings, {}))
+        if (!is_repeat(result, reported)) result.findings.push_back(std::move(reported));
+      if (!had_findings || !result.findings.empty()) report.results.push_back(std::move(result));
+    }
+  }
+
+ private:
+  using Key = std::tuple<std::string, std::optional<Position>, std::string, std::string>;
+
+  static Key key_of(const CheckResult& result, const ReportedFinding& reported) {
+    const Diagnostic& problem = reported.finding.what;
+    return {file_of(result, reported), reported.in_file, problem.code, problem.path};
+  }
+
+  // If installations share the file, this narrows the finding to those that lack the error.
+  bool is_repeat(const CheckResult& result, ReportedFinding& reported) const {
+    const auto with_error = installations_.find(key_of(result, reported));
+    if (with_error == installations_.end() || reported.finding.what.severity == Severity::error)
+      return false;
+    std::erase_if(reported.installations,
+                  [&](const std::string& place) { return with_error->second.contains(place); });
+    return reported.installations.empty();
+  }
+
+  std::map<Key, std::set<std::string>> installations_;
+};
+
 // Prints what is found, group by group. URLs are redacted here, whichever message has them.
 class Output {
  public:
   Output(const CheckCommand& command, const Inputs& inputs, OldFindings* old)
       : command_(command),
         old_(old),
-        writer_(writer_of(command, listed_by(command, inputs))),
+        writer_(writer_of(command, listed_by(command, inputs), settings_for_report(command))),
         progress_(inputs.files),
         known_(known_in(inputs.plan)),
         is_search_(inputs.is_search),
@@ -156,6 +199,7 @@ class Output {
   void add_changes(CheckReport changes) {
     if (changes.results.empty()) return;
     summary_ += changes;
+    changes_.add(changes);
     redact_urls(changes);
     print(writer_->add(std::move(changes)));
   }
@@ -186,7 +230,9 @@ class Output {
     if (has_failed_) return exit_cannot_run;
     const bool is_empty_plan = command_.plans_upgrade && summary_.tempo_verdicts == 0;
     if (is_empty_plan && !command_.fail_on.is_never()) return exit_findings;
-    return command_.lists_endpoints ? exit_ok : exit_code(summary_, command_.fail_on);
+    if (command_.lists_endpoints) return exit_ok;
+    if (!command_.is_quiet) print_notes(note_on_failing_outages(summary_, command_.fail_on));
+    return exit_code(summary_, command_.fail_on);
   }
 
  private:
@@ -198,6 +244,7 @@ class Output {
              !gaps_.emplace(one.file, one.line, one.name + one.reason).second;
     });
     if (old_ != nullptr) old_->leave_out(report);
+    changes_.drop_repeats(report);
   }
 
   // `files` are those that the messages may be about.
@@ -213,7 +260,7 @@ class Output {
 
   void print(std::string text) {
     if (text.empty() || command_.lists_endpoints) return;
-    if (!std::exchange(has_printed_, true)) text = with_settings(std::move(text), command_);
+    if (!std::exchange(has_printed_, true)) text.insert(0, settings_header(command_));
     progress_.clear();
     if (prints_texts(command_))
       print_beside(text);
@@ -228,6 +275,7 @@ class Output {
   }
 
   const CheckCommand& command_;
+  ReportedChanges changes_;
   OldFindings* old_;  // null without a base
   std::unique_ptr<ReportWriter> writer_;
   Progress progress_;
@@ -274,8 +322,9 @@ int run_without_base(const CheckCommand& command, const policy::Policy& policy) 
   return output.end();
 }
 
-check::State read_base(const CheckCommand& command, const policy::Policy& policy,
-                       OldFindings& old) {
+check::State read_base(CheckCommand command, const policy::Policy& policy, OldFindings& old) {
+  // The base's findings are never printed, so the text report's trial of --fix is not needed.
+  command.format = ReportFormat::json;
   const Inputs inputs = find_inputs(command, threads_of(command));
   StateReader state(inputs.plan);
   const auto remember = [&](const CheckRun& run, const check::Group&) { old.add(run.report); };

@@ -65,7 +65,7 @@ struct ReportCommand {
   PolicyChoice policy;
   check::CheckOptions options;  // what the policy and the clock say is filled in later
   ReportFormat format = ReportFormat::text;
-  FailOn fail_on = {FailCause::error};
+  FailOn fail_on = default_fail_on;
   std::optional<Colour> colour;  // nullopt: if standard output is a terminal
   bool plans_upgrade = false;    // print what breaks and changes instead of the report
   tempo::ParsedVersion upgrade_to;
@@ -113,7 +113,7 @@ struct ScanCommand : ReportCommand {
   check::InstalledWebhook webhook;
   client::ClusterAccess cluster;
   std::vector<std::string> namespaces;  // none, or an empty name: all
-  bool names_policy = false;            // --policy is given
+  bool names_policy = false;            // if not, the installed policy is preferred
   bool skips_service_monitors = false;
   bool writes_reports = false;
   std::chrono::milliseconds timeout{300'000};

@@ -251,6 +251,7 @@ void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
   numbers.duration("--timeout", scan.timeout, {milliseconds(10), week}, "Time limit for one scan");
   begin_group(sub, "How to check it");
   add_policy_flags(sub, scan.policy);
+  sub.get_option("--policy")->default_str("installed, or else preset:default");
   add_text(sub, "--own-namespace", scan.policy.own_namespace,
            "Namespace in which the webhook runs; its objects are exempt")
       ->type_name("NAME");

@@ -11,9 +11,10 @@
 
 namespace tempo_admission::app {
 
-// `not_judged`: an input seems to belong to Tempo but was not checked. `loss`: a change loses
-// traces, or may lose them.
-enum class FailCause : std::uint8_t { error, warning, not_judged, loss };
+// `outage`: a warning that Tempo is certain to fail. `not_judged`: an input seems to belong to
+// Tempo but was not checked. `loss`: a change loses traces, or may lose them. A certain loss is an
+// error too, unless the policy lowers its severity.
+enum class FailCause : std::uint8_t { error, outage, warning, not_judged, loss };
 
 // A set of failure causes. With the empty set, the command never fails on findings.
 class FailOn {
@@ -38,16 +39,20 @@ class FailOn {
   unsigned bits_ = 0;
 };
 
+inline constexpr FailOn default_fail_on = {FailCause::error, FailCause::outage};
+
 struct FailOnChoice {
   std::string_view word;
   FailOn causes;
 };
 
+// Only `error` and `never` are weaker than the default.
 inline constexpr std::array fail_on_words = {
     FailOnChoice{"error", {FailCause::error}},
-    FailOnChoice{"warning", {FailCause::error, FailCause::warning}},
-    FailOnChoice{"not-judged", {FailCause::error, FailCause::not_judged}},
-    FailOnChoice{"loss", {FailCause::error, FailCause::loss}},
+    FailOnChoice{"outage", default_fail_on},
+    FailOnChoice{"warning", {FailCause::error, FailCause::outage, FailCause::warning}},
+    FailOnChoice{"not-judged", {FailCause::error, FailCause::outage, FailCause::not_judged}},
+    FailOnChoice{"loss", {FailCause::error, FailCause::outage, FailCause::loss}},
     FailOnChoice{"never", FailOn()},
 };
 

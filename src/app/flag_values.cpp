@@ -250,7 +250,7 @@ CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on) {
   const std::string of_loss =
       app.get_option_no_throw("--base") == nullptr
           ? ""
-          : "; loss: a change that loses traces, or may (needs --base or --upgrade)";
+          : "; loss: also a change that may lose traces (needs --base or --upgrade)";
   const auto names = fail_on_names();
   const std::vector<std::string> known(names.begin(), names.end());
   const auto store = [&fail_on](const std::vector<std::string>& given) {
@@ -263,15 +263,16 @@ CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on) {
   return app
       .add_option_function<std::vector<std::string>>(
           "--fail-on", store,
-          "What gives exit code 1; a list with commas, such as warning,not-judged. Errors always "
-          "do, except with 'never'. not-judged: a file or object that could not be checked" +
+          "What gives exit code 1; a list with commas, such as warning,not-judged. Errors and "
+          "outages always do, except with 'error' (only errors) and 'never'. not-judged: also a "
+          "file or object that could not be checked" +
               of_loss)
       ->allow_extra_args(false)
       ->delimiter(',')
       ->check(CLI::IsMember(known).description(""))
       ->envname(environment_twin("--fail-on"))
       ->type_name(joined(known, "|"))
-      ->default_str("error");
+      ->default_str("outage");
 }
 
 void add_policy_flags(CLI::App& app, PolicyChoice& choice) {

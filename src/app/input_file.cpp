@@ -7,6 +7,9 @@
 #include <array>
 #include <cerrno>
 #include <system_error>
+#include <utility>
+
+#include "tempo_admission/yaml/encoding.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -70,6 +73,14 @@ Result<std::string> read_input(const std::string& file, std::size_t max_bytes, F
     bytes.append(chunk.data(), static_cast<std::size_t>(got));
     if (bytes.size() > max_bytes) return failure(file + ": " + larger_than(max_bytes));
   }
+}
+
+Result<NamedText> read_text(const std::string& file, std::size_t max_bytes, FileKind kind) {
+  auto bytes = read_input(file, max_bytes, kind);
+  if (!bytes) return tl::unexpected(bytes.error());
+  auto text = yaml::decode_marked(*bytes);
+  if (!text) return NamedText{file, *std::move(bytes)};
+  return NamedText{file, *std::move(text), *std::move(bytes)};
 }
 
 // A search asks this of every file, so those that anybody may read cost one system call.

@@ -28,6 +28,11 @@ enum class FileKind : bool { any, regular };
 
 using check::NamedText;
 
+// Like read_input(), and decodes the file. This is the only place where bytes become text.
+[[nodiscard]] Result<NamedText> read_text(const std::string& file,
+                                          std::size_t max_bytes = input_limit_bytes,
+                                          FileKind kind = FileKind::any);
+
 // The current time, for the rooms that have no clock.
 [[nodiscard]] inline std::chrono::sys_seconds now_in_seconds() {
   return std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());

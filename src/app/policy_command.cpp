@@ -20,10 +20,9 @@
 namespace tempo_admission::app {
 namespace {
 
-// Earlier releases registered none of these webhooks, so one that is missing is only mentioned.
-std::string without_rollouts(const policy::Policy& policy,
-                             const RegisteredConfigurations& registered) {
-  const std::vector<std::string> missing = missing_rollout_webhooks(policy, registered);
+std::string without_optional_webhooks(const policy::Policy& policy,
+                                      const RegisteredConfigurations& registered) {
+  const std::vector<std::string> missing = missing_optional_webhooks(policy, registered);
   return missing.empty() ? ""
                          : ", except the objects of these webhooks, which are missing: " +
                                joined(missing, ", ");
@@ -36,7 +35,7 @@ int print_unsent(const policy::Policy& policy, const std::string& file,
     print_line(file + ": not everything is sent to " + line);
   if (unsent.empty())
     print_line(file + ": sends everything that the policy judges" +
-               without_rollouts(policy, registered));
+               without_optional_webhooks(policy, registered));
   return unsent.empty() ? exit_ok : exit_findings;
 }
 
@@ -99,7 +98,7 @@ void print_unsent_rules(const policy::Policy& policy, const WebhookState& webhoo
     print_line((!is_narrowed
                     ? "The webhook is registered for all that the rules select"
                     : "Apart from that, the webhook is registered for all that the rules select") +
-               without_rollouts(policy, {{}, {}, webhook.called.names}) + '.');
+               without_optional_webhooks(policy, {{}, {}, webhook.called.names}) + '.');
 }
 
 void print_namespace_modes(const policy::Policy& policy) {
@@ -178,7 +177,6 @@ int run(const PolicyValidateCommand& command) {
   if (const auto warning = too_large_to_apply(policy::webhooks_for(compiled->policy), usual,
                                               compiled->merged.size()))
     print_line("warning: " + *warning);
-  for (const std::string& note : compiled->notes) print_line("note: " + note);
   print_line(names_of_files(text) + ": valid, " + counted(compiled->policy.rules().size(), "rule"));
   print_what_takes_effect(*chosen, *compiled);
   if (command.webhooks.empty()) return exit_ok;

@@ -24,7 +24,7 @@ void add_policy_webhooks_subcommand(CLI::App& policy, std::optional<Command>& ch
                  "Allow objects if the webhook does not answer (the default)");
   const auto fail_closed_flag =
       add_setter(sub, "--fail-closed", webhooks.no_answer, NoAnswer::fail_closed,
-                 "Refuse tenant ConfigMaps if the webhook does not answer; Services always pass");
+                 "Refuse Tempo's files if the webhook does not answer; Services always pass");
   fail_open_flag->excludes(fail_closed_flag);
   add_switch(
       sub, "--events", [&webhooks] { webhooks.records_events = true; },
@@ -87,7 +87,7 @@ void add_policy(CLI::App& sub, std::optional<Command>& chosen_command) {
                                  chosen_command);
   CLI::App& preset_app = add("preset", "Print a built-in policy");
   auto& preset = command_of<PolicyPrintCommand>(preset_app, chosen_command).preset;
-  preset_app.add_option("NAME", preset, "Its name: default, recommended, scrape-gossip-ring")
+  preset_app.add_option("NAME", preset, "Its name: default or scrape-gossip-ring")
       ->required()
       ->type_name("");
   command_of<PolicySchemaCommand>(add("schema", "Print the JSON Schema of policy files"),

@@ -60,13 +60,6 @@ std::vector<std::string> version_warnings(const PolicyChoice& choice) {
           std::string(to_string(choice.tempo_version->version))};
 }
 
-// Only `recommended` promises to guard the whole cluster. With another preset, a rule for some
-// namespaces is an ordinary policy, and a warning in every run would be needless.
-bool is_only_noted(const Diagnostic& warning, std::string_view preset) {
-  return warning.code == code::policy_weakens_preset.code && warning.path == "namespaces" &&
-         preset != "recommended";
-}
-
 policy::LoadOptions load_options_for(const PolicyChoice& choice) {
   policy::LoadOptions options;
   options.ceiling = choice.ceiling;
@@ -91,9 +84,9 @@ StackedValues stacked(const PolicyText& text) {
 
 Result<PolicyText> read_policy_text(const std::string& source, FileKind kind) {
   if (source.starts_with(preset_prefix)) return read_preset(source);
-  auto yaml = read_input(source, policy_limit_bytes, kind);
-  if (!yaml) return tl::unexpected(yaml.error());
-  return PolicyText{source, *std::move(yaml)};
+  auto file = read_text(source, policy_limit_bytes, kind);
+  if (!file) return tl::unexpected(file.error());
+  return PolicyText{source, std::move(file->text)};
 }
 
 Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyChoice& choice) {
@@ -119,16 +112,15 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
     return tl::unexpected(std::move(lines));
   }
   std::vector<std::string> warnings = version_warnings(choice);
-  std::vector<std::string> notes;
-  for (const Diagnostic& warning : loaded->warnings) {
-    auto& lines = is_only_noted(warning, loaded->extends) ? notes : warnings;
-    lines.push_back(files.describe(warning));
-  }
+  for (const Diagnostic& warning : loaded->warnings) warnings.push_back(files.describe(warning));
   if (loaded->merged.empty()) loaded->merged = text.yaml;
-  return ReadyPolicy{std::move(loaded->policy), std::move(warnings),
-                     std::move(file_of_value),  std::move(loaded->extends),
-                     std::move(loaded->merged), std::move(loaded->exempt_namespaces),
-                     std::move(notes),          loaded->chart};
+  return ReadyPolicy{std::move(loaded->policy),
+                     std::move(warnings),
+                     std::move(file_of_value),
+                     std::move(loaded->extends),
+                     std::move(loaded->merged),
+                     std::move(loaded->exempt_namespaces),
+                     loaded->chart};
 }
 
 void apply_mode_of_values(const PolicyChoice& choice, ReadyPolicy& ready) {

@@ -39,7 +39,6 @@ struct ReadyPolicy {
   std::string extends = {};  // these three as in policy::LoadedPolicy
   std::string merged = {};   // never empty
   std::vector<std::string> exempt_namespaces = {};
-  std::vector<std::string> notes = {};  // Only `policy validate` prints these.
   std::optional<policy::ChartSettings> chart =
       {};  // nullopt unless it comes from the chart's values
 };

@@ -1,5 +1,5 @@
 // The fields of an Event about a refused write, which `serve` writes and `scan` reads.
-// docs/scan.md describes them.
+// docs/cli.md describes them.
 #pragma once
 
 #include <cstddef>

@@ -13,7 +13,7 @@ namespace tempo_admission::app {
 
 class StackedValues {
  public:
-  void add(const std::string& name, const std::string& bytes);
+  void add(const std::string& name, const std::string& text);
 
   // Returns the files' contents, each padded at the top with empty lines so that its line numbers
   // follow those of the previous file.

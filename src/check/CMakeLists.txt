@@ -3,11 +3,13 @@ add_room(check
     check.cpp
     compare/change_rules.cpp
     compare/comparison.cpp
+    compare/empty_revocations.cpp
     compare/failing_probes.cpp
     compare/harmful_edits.cpp
     compare/hidden_errors.cpp
     compare/pairing.cpp
     compare/unjudged_changes.cpp
+    compare/unpinned_charts.cpp
     compare/unpinned_images.cpp
     endpoints.cpp
     engine.cpp
@@ -27,6 +29,7 @@ add_room(check
     input/strings_only.cpp
     json_conversion.cpp
     judge/chart_config.cpp
+    judge/deployed_inputs.cpp
     judge/duplicate_tenants.cpp
     judge/gaps.cpp
     judge/impacts.cpp

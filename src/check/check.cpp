@@ -11,6 +11,7 @@
 #include <vector>
 #include "check/compare/harmful_edits.hpp"
 #include "check/compare/hidden_errors.hpp"
+#include "check/compare/unpinned_charts.hpp"
 #include "check/compare/unpinned_images.hpp"
 #include "check/engine.hpp"
 #include "check/fix/fix_texts.hpp"
@@ -24,6 +25,7 @@
 #include "check/resolve/resolve.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -31,6 +33,7 @@
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/tempo/fixing.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
@@ -62,14 +65,18 @@ CheckRun finalize_run(CheckRun run, const CheckOptions& options) {
 }
 
 // Runs check_texts(). For Helm values that the user listed, it also checks each `--values` file
-// alone, to find errors that a later file hides.
+// alone, to find errors that a later file hides. A chart without a version is also checked as the
+// newest release, except in an upgrade, which selects the chart itself.
 CheckRun check_including_overridden_values(const policy::Policy& policy,
                                            const CheckOptions& options,
                                            std::vector<NamedText> texts) {
-  if (options.input != InputKind::helm_values || !options.installations.empty())
+  if (options.input != InputKind::helm_values)
     return check_texts(policy, options, std::move(texts));
   CheckRun run = check_texts(policy, options, texts);
-  report_hidden_errors(policy, options, std::move(texts), run.report);
+  if (!run.unpinned_releases.empty() && !options.tempo.upgraded_from)
+    report_findings_for_newest_charts(policy, options, texts, run);
+  if (options.installations.empty())
+    report_hidden_errors(policy, options, std::move(texts), run.report);
   return run;
 }
 
@@ -124,6 +131,19 @@ CheckRun apply_automatic_fixes(const policy::Policy& policy, const CheckOptions&
   return finalize_run(fix_texts(options, std::move(texts), checks, target), options);
 }
 
+void predict_fixes(const policy::Policy& policy, const CheckOptions& options,
+                   std::vector<NamedText> texts, const FixTarget& target, CheckReport& report) {
+  const auto has_edits = [](const CheckResult& result) {
+    return std::ranges::any_of(result.findings,
+                               [&](const auto& reported) { return has_fix(result, reported); });
+  };
+  if (std::ranges::none_of(report.results, has_edits)) return;
+  CheckOptions uncapped = options;  // A finding beyond the cap would look as if it were fixed.
+  uncapped.tempo.max_findings = tempo::no_findings_cap;
+  const CheckRun fixed = apply_automatic_fixes(policy, uncapped, std::move(texts), target);
+  note_fix_outcomes(fixed.report, report);
+}
+
 CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
                       const std::vector<NamedText>& texts) {
   const Checks checks = make_fix_callbacks(policy, options);
@@ -134,7 +154,9 @@ CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
   for (const tempo::Version version : running)
     note_new_findings(check_for_tempo_version(policy, options, version, texts), version,
                       run.report);
-  note_fix_outcomes(report_after_fix(options, texts, checks), run.report);
+  const FixTarget nowhere{[](const NamedText&, const NamedText&) { return Result<void>(); }};
+  note_fix_outcomes_and_uncovered_errors(fix_texts(options, texts, checks, nowhere).report,
+                                         run.report);
   return finalize_run(std::move(run), options);
 }
 

@@ -1,7 +1,7 @@
 // Predicts how the webhook would answer the next edit of a stored object. Unlike a scan, the
 // webhook does not know which workloads read the object.
 #include <algorithm>
-#include <cstddef>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -9,10 +9,12 @@
 #include "check/stored_services.hpp"
 #include "check/unguarded_objects.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
@@ -50,9 +52,8 @@ bool has_blocking_finding_in_mode(const policy::Decision& decision, policy::Mode
 // Returns `terms` adjusted to simulate an edit of every tenant. It also raises the cap on findings,
 // because the report must list every blocked tenant.
 policy::Terms options_for_editing_every_tenant(policy::Terms terms, const CheckResult& stored) {
-  constexpr std::size_t max_blocked_edits = 10'000;  // documented in docs/limits.md
   terms.edits_every_tenant = true;
-  terms.max_findings = max_blocked_edits;
+  terms.max_findings = max_errors_of_long_list;
   terms.has_overrides_api =
       std::ranges::any_of(stored.findings, [](const ReportedFinding& reported) {
         return reported.finding.what.detail == Detail::may_gain_processors;
@@ -108,6 +109,12 @@ bool is_edit_allowed_despite_errors(const CheckResult& result,
          !has_blocking_finding_in_mode(edit_decision, enforce);
 }
 
+// No rule can refuse or warn about an object that the webhook does not check at all.
+policy::Mode strictest_possible_mode(const CheckResult& result,
+                                     const policy::Decision& edit_decision) {
+  return result.is_unguarded && edit_decision.rules.empty() ? audit : enforce;
+}
+
 bool has_finding(const CheckResult& result, const FindingInfo& info) {
   return std::ranges::any_of(result.findings, [&](const ReportedFinding& reported) {
     return reported.finding.what.code == info.code;
@@ -116,8 +123,7 @@ bool has_finding(const CheckResult& result, const FindingInfo& info) {
 
 // Returns why adding annotations to the Service could do harm, or "" if it is safe.
 std::string describe_risk_of_annotating(const kube::Object& service, const CheckResult& result) {
-  if (policy::is_load_balancer(service))
-    return "it is a LoadBalancer, which a new annotation may replace";
+  if (policy::is_load_balancer(service)) return "it is a LoadBalancer";
   return is_wrongly_scraped(result) ? "its pods would be scraped twice, or the scrape would fail"
                                     : "";
 }
@@ -132,18 +138,59 @@ bool is_certain_scrape_problem(const ReportedFinding& reported) {
           diagnostic.detail != Detail::depends_on_collector);
 }
 
+// Leaves out the annotation in which the webhook lists its own values.
+std::map<std::string, std::string> annotations_of_rules(const std::vector<kube::PatchOp>& patch) {
+  std::map<std::string, std::string> annotations = annotations_in(patch);
+  annotations.erase(std::string(policy::added_annotation));
+  return annotations;
+}
+
+std::string list_patched_keys(const std::vector<kube::PatchOp>& patch) {
+  std::vector<std::string> keys;
+  for (const auto& [key, value] : annotations_of_rules(patch)) keys.push_back(key);
+  return joined(keys, ", ");
+}
+
+// Says which annotations a Service gets in its next update, or returns "" if it gets none.
+// `is_enforcing` is whether the installed webhook sends patches.
+std::string describe_next_patch(const policy::Decision& edit_decision, bool is_enforcing) {
+  const std::string enforced = list_patched_keys(edit_decision.patch);
+  if (is_enforcing && !enforced.empty()) return "the Service's next update adds " + enforced;
+  const std::string keys =
+      enforced.empty() ? list_patched_keys(edit_decision.would_patch) : enforced;
+  return keys.empty() ? "" : "once the webhook enforces the rule, the next update adds " + keys;
+}
+
 // Replaces the hints that suggest a patch command with `reason`, which explains why the command
-// would do harm or have no effect.
-void replace_patch_hints_with_reason(const std::string& reason, CheckResult& result) {
+// would do harm or have no effect. `next_patch` is the result of describe_next_patch().
+void replace_patch_hints_with_reason(const std::string& reason, const std::string& next_patch,
+                                     CheckResult& result) {
   for (ReportedFinding& reported : result.findings) {
-    if (!is_about_missing_annotation(reported.finding) && reported.finding.update.empty()) continue;
-    const bool is_required = reported.finding.what.severity == Severity::error;
-    reported.finding.what.hint =
-        (is_required ? "write them in the Service; the scan does not have them added, because "
-                     : "leave it as it is, because ") +
-        reason;
+    if (!is_about_missing_annotation(reported.finding) &&
+        reported.finding.annotation.update.empty())
+      continue;
+    Diagnostic& problem = reported.finding.what;
+    if (!next_patch.empty())
+      problem.hint = next_patch + "; the scan does not annotate this Service, because ";
+    else if (problem.severity == Severity::error)
+      problem.hint = "write them in the Service; the scan does not have them added, because ";
+    else
+      problem.hint = "leave it as it is, because ";
+    problem.hint += reason;
     reported.finding.step.reset();
   }
+}
+
+// A load balancer is no reason to leave out annotations, because an update never adds its settings.
+// If no update adds the others either, its hints already give the cause.
+void replace_patch_hints_if_risky(const kube::Object& service, const std::string& next_patch,
+                                  CheckResult& result) {
+  std::string risk = describe_risk_of_annotating(service, result);
+  if (policy::is_load_balancer(service)) {
+    if (next_patch.empty()) return;
+    risk += "; to annotate only new Services, give the rule 'operations: [CREATE]'";
+  }
+  if (!risk.empty()) replace_patch_hints_with_reason(risk, next_patch, result);
 }
 
 // Adds a caveat to a hint that works only while the webhook enforces the rule. For example, without
@@ -251,21 +298,21 @@ void StoredObjects::record_effect_of_enforcing(const kube::AdmissionRequest& upd
 void StoredObjects::plan_service_annotation_patch(const kube::Object& service,
                                                   const policy::Decision& edit_decision,
                                                   CheckResult& result) {
-  std::string risk = describe_risk_of_annotating(service, result);
-  if (!risk.empty()) replace_patch_hints_with_reason(risk, result);
+  const bool is_enforcing = webhook_.mode.value_or(enforce) == enforce;
+  // The webhook does not have the rules of a preview yet.
+  const std::string next_patch = describe_next_patch(edit_decision, is_enforcing && !is_compared_);
+  replace_patch_hints_if_risky(service, next_patch, result);
   result.lacks_tempo_labels = !is_recognized_as_tempo_object(policy_, service);
-  const bool lacks_annotations =
-      std::ranges::any_of(edit_decision.rules, &policy::RuleHit::would_patch);
-  if (!webhook_.annotates || webhook_.mode.value_or(enforce) != enforce ||
-      edit_decision.patch.empty())
-    return;
+  if (is_compared_)
+    stored_.outcome.annotations[result.file] = annotations_of_rules(edit_decision.patch);
+  if (!webhook_.annotates || !is_enforcing || edit_decision.patch.empty()) return;
+  std::string risk = describe_risk_of_annotating(service, result);
   if (risk.empty() && result.lacks_tempo_labels)
     risk = "the scanner may patch only Services with Tempo's name or chart label";
   if (!risk.empty()) {
-    if (!lacks_annotations) return;
-    Diagnostic problem =
-        diagnostic(code::scan_not_annotated, {}, "the scan skips this Service, because " + risk,
-                   "the webhook adds the annotations when the Service is next written");
+    if (next_patch.empty()) return;
+    Diagnostic problem = diagnostic(code::scan_not_annotated, {},
+                                    "the scan skips this Service, because " + risk, next_patch);
     policy::FindingCollector(policy_.model(), options_.now)
         .add({{"scan", audit, {}, std::move(problem)}}, result);
     return;
@@ -294,7 +341,8 @@ void StoredObjects::predict_verdict_on_next_edit(kube::AdmissionRequest update,
   if (result.kind == "Service") {
     result.is_unguarded = decision.rules.empty();
     if (is_sent && std::ranges::none_of(decision.rules, &policy::RuleHit::would_patch))
-      replace_patch_hints_with_reason("its rule is only for new Services", result);
+      replace_patch_hints_with_reason("its rule is only for new Services", /*next_patch=*/"",
+                                      result);
     plan_service_annotation_patch(update.object, decision, result);
   }
   std::erase_if(result.findings, [&](const ReportedFinding& reported) {
@@ -304,6 +352,7 @@ void StoredObjects::predict_verdict_on_next_edit(kube::AdmissionRequest update,
     report_if_backup_restore_refused(simulate_webhook_decision(policy_, creation, options_.tempo),
                                      policy::FindingCollector(policy_.model(), options_.now),
                                      result);
+  record_violations(result, strictest_possible_mode(result, decision));
   adjust_findings_to_webhook_decision(decision, webhook_.mode.value_or(audit), result);
 }
 
@@ -327,6 +376,7 @@ void StoredObjects::record_unchecked_file_in_readiness(const NotJudgedObject& fi
 void StoredObjects::summarize_namespaces() {
   for (const CheckResult& result : stored_.report.results) {
     EnforcementReadiness& readiness = stored_.namespaces[result.namespace_name];
+    record_violations(result, audit);  // This adds the errors that only a scan finds.
     Summary summary;
     readiness.errors += (summary += result).errors;
     readiness.is_cut |= summary.is_cut;

@@ -12,8 +12,6 @@
 #include <vector>
 #include "check/resolve/listing.hpp"
 #include "tempo_admission/base/gap.hpp"
-#include "tempo_admission/base/utf16.hpp"
-#include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/rendered.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -30,10 +28,6 @@ namespace {
 
 using discovery::Content;
 using discovery::Installation;
-
-std::string_view strip_byte_order_mark(std::string_view text) {
-  return text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
-}
 
 void add_installation_to_group_once(const Installation& installation, Group& group) {
   if (group.installations.empty() || group.installations.back() != &installation)
@@ -128,16 +122,26 @@ void count_new_files_and_mark_rendered_groups(Plan& plan) {
   }
 }
 
+void add_undeployed_files_to_groups(const std::set<std::string>& undeployed, Plan& plan) {
+  for (Group& group : plan.groups) {
+    const auto add_if_undeployed = [&](const std::string& file) {
+      if (undeployed.contains(file)) group.undeployed_files.insert(file);
+    };
+    std::ranges::for_each(group.files, add_if_undeployed);
+    for (const Installation* installation : group.installations)
+      add_if_undeployed(installation->place.file);
+  }
+}
+
 }  // namespace
 
 std::optional<discovery::FileFacts> look_at(const NamedText& file, std::string_view path,
                                             discovery::Chosen chosen_by, const WantedWords& words) {
-  const std::string decoded = has_utf16_mark(file.text) ? as_utf8(file.text).value_or("") : "";
-  const std::string_view text = strip_byte_order_mark(decoded.empty() ? file.text : decoded);
-  if (chosen_by == discovery::Chosen::by_search && !discovery::may_concern_tempo(path, text, words))
+  if (chosen_by == discovery::Chosen::by_search &&
+      !discovery::may_concern_tempo(path, file.text, words))
     return std::nullopt;
   return discovery::examine_file(
-      {.file = file.file, .path = path, .text = text, .chosen = chosen_by});
+      {.file = file.file, .path = path, .text = file.text, .chosen = chosen_by});
 }
 
 CheckOptions options_for_group(const Group& group, CheckOptions options) {
@@ -145,6 +149,7 @@ CheckOptions options_for_group(const Group& group, CheckOptions options) {
   options.is_search = !group.is_named;
   options.input = *group.kind;
   options.installations = group.installations;
+  options.undeployed_files = group.undeployed_files;
   return options;
 }
 
@@ -163,17 +168,15 @@ void Planner::add(discovery::FileFacts facts) {
 Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFile& read,
                    const RunRenders& run) const {
   Plan plan;
-  const discovery::ReadFile decoded = [&](const std::string& file) {
+  const discovery::ReadFile read_with_renders = [&](const std::string& file) {
     const auto output = plan.rendered.find(file);
-    auto text = output == plan.rendered.end() ? read(file) : output->second.text;
-    if (text) text = std::string(strip_byte_order_mark(as_utf8(*text).value_or(*text)));
-    return text;
+    return output == plan.rendered.end() ? read(file) : output->second.text;
   };
   // Helm already uses "default" if it is given no namespace.
   const std::string helm_namespace = namespace_name_ == "default" ? "" : namespace_name_;
-  auto survey = run ? discover_and_render_installations(facts_, std::move(files), decoded,
+  auto survey = run ? discover_and_render_installations(facts_, std::move(files), read_with_renders,
                                                         helm_namespace, run, plan)
-                    : discovery::survey(facts_, std::move(files), decoded);
+                    : discovery::survey(facts_, std::move(files), read_with_renders);
   plan.installations = std::move(survey.installations);
   for (auto& indexes : discovery::group_files(traits_)) {
     std::erase_if(indexes, [&](auto index) { return plan.covered.contains(manifests_[index]); });
@@ -188,6 +191,7 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
   add_installations_to_groups(plan);
   add_helm_values_groups(plan);
   count_new_files_and_mark_rendered_groups(plan);
+  add_undeployed_files_to_groups(survey.undeployed_files, plan);
   for (const Installation& installation : plan.installations)
     if (!installation.release)
       add_installation_to_report(installation, installation.gaps, namespace_name_, plan.report);

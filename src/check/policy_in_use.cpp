@@ -1,22 +1,80 @@
-// Determines which rules, limits and suppressions of the user's policy apply to the objects that a
-// scan finds in the cluster.
+// Records what the user's policy does to the objects that a scan finds in the cluster: which rules,
+// limits and suppressions apply to them, and which violations a preview must compare.
 #include "tempo_admission/check/stored_objects.hpp"
 
+#include <algorithm>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/cluster_texts.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/reach.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::check {
+namespace {
+
+bool has_unlisted_errors(const CheckResult& result) {
+  return std::ranges::any_of(result.findings, [](const ReportedFinding& reported) {
+    return reported.finding.omitted && reported.finding.omitted->errors > 0;
+  });
+}
+
+}  // namespace
+
+Violation violation_of(const CheckResult& result, const policy::Finding& finding) {
+  const Diagnostic& error = finding.what;
+  Violation violation{result.file, finding.key, error.tenant_name, error.path, error.code};
+  tempo::redact_urls(violation.field);
+  return violation;
+}
+
+void StoredObjects::set_up_comparison(const ReplacedPolicy& replaced) {
+  CheckOptions options = options_;
+  options.ceiling.reset();
+  options.tempo.version = replaced.tempo_version;
+  replaced_ = std::make_unique<StoredObjects>(
+      replaced.policy, std::move(options),
+      InstalledWebhook{.namespaces = replaced.namespaces, .objects = replaced.objects, .mode = {}},
+      decide_on_resource_);
+  is_compared_ = replaced_->is_compared_ = true;
+}
+
+// The cap on findings cuts the lists of two policies at different places, so a comparison needs
+// longer lists. They come with a larger work budget, which would hide that a file exceeds the
+// policy's budget. They are therefore requested only if the usual lists lack an error.
+CheckRun StoredObjects::check_texts(CheckOptions options, std::vector<NamedText> texts) const {
+  if (!is_compared_) return check_all(policy_, options, std::move(texts));
+  CheckRun run = check_all(policy_, options, texts);
+  if (std::ranges::none_of(run.report.results, has_unlisted_errors)) return run;
+  options.tempo.max_findings = max_errors_of_long_list;
+  return check_all(policy_, options, std::move(texts));
+}
+
+// Records each error with its mode, capped at `ceiling`. A stricter mode that is recorded stays.
+void StoredObjects::record_violations(const CheckResult& result, policy::Mode ceiling) {
+  if (!is_compared_) return;
+  PolicyOutcome& outcome = stored_.outcome;
+  outcome.is_cut |= has_unlisted_errors(result) || (Summary() += result).is_cut;
+  for (const ReportedFinding& reported : result.findings) {
+    const policy::Finding& finding = reported.finding;
+    if (finding.what.severity != Severity::error || finding.omitted) continue;
+    const policy::Mode mode = std::min(finding.mode, ceiling);
+    const auto entry = outcome.violations.emplace(violation_of(result, finding), mode).first;
+    entry->second = std::max(entry->second, mode);
+  }
+}
 
 // Records the files that the operator generates for a resource. It may generate alternatives for
 // several Tempo versions, so only the first file of each format is recorded.

@@ -11,6 +11,14 @@
 #include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::check {
+namespace {
+
+// An upgrade plan lists only the warnings that the upgrade brings, so no other may fail it.
+bool counts_as_outage(const CheckResult& result, const ReportedFinding& reported) {
+  return reported.finding.what.is_outage() && (reported.is_new || !result.upgraded_from);
+}
+
+}  // namespace
 
 std::map<std::string, std::string> annotations_in(const std::vector<kube::PatchOp>& patch) {
   std::map<std::string, std::string> annotations;
@@ -76,6 +84,7 @@ Summary& Summary::operator+=(const CheckResult& result) {
   if (has_tempo_verdict(result)) ++tempo_verdicts;
   for (const ReportedFinding& reported : result.findings) {
     if (policy::is_about_loss(reported.finding.what)) ++losses;
+    if (counts_as_outage(result, reported)) outage_codes.insert(reported.finding.what.code);
     const auto& omitted = reported.finding.omitted;
     if (!omitted) {
       ++(reported.finding.what.severity == Severity::error ? errors : warnings);

@@ -31,6 +31,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/cluster_texts.hpp"
+#include "tempo_admission/check/label_index.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/plan.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
@@ -164,6 +165,11 @@ struct StoredObjects::IncomingObject {
 };
 
 Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
+  const Result<void> added = add_under_own_policy(kind, json);
+  return added && replaced_ ? replaced_->add_under_own_policy(kind, json) : added;
+}
+
+Result<void> StoredObjects::add_under_own_policy(const StoredKind& kind, std::string_view json) {
   const auto value = reader_.read({json});
   if (!value) return tl::unexpected(value.error());
   ++stored_.report.objects;
@@ -208,7 +214,8 @@ void StoredObjects::add_workload(const IncomingObject& item) {
     return;
   const kube::Object pod(item.request.object.json()["spec"]["template"]);
   TrackedObject& tracked = track(item, item.request.namespace_name);
-  tracked.pod_labels = labels_as_json(pod);
+  tracked.is_workload = true;
+  pod_labels_.add(item.request.namespace_name, item.file(), labels_as_json(pod));
   tracked.last_rollout = kube::last_write_time_of(item.request.object, {"spec", "template"});
   tracked.is_rollout_complete = kube::is_rollout_complete(item.request.object);
   tracked.has_chart_checksum = pod.annotations().contains(policy::chart_checksum_annotation);
@@ -260,8 +267,7 @@ void StoredObjects::add_service(const IncomingObject& item) {
     selector.requirements.push_back(
         {std::string(key), kube::SelectorOperator::in, {std::string(value.string_or_empty())}});
   const bool reaches_tempo =
-      !selector.requirements.empty() &&
-      selects_tracked_object(selector, &TrackedObject::pod_labels, request.namespace_name);
+      !selector.requirements.empty() && pod_labels_.has_match(selector, request.namespace_name);
   auto leftovers = check_leftover_annotations(policy_, build_policy_input(item));
   if (decision.rules.empty() && !reaches_tempo && !leftovers &&
       !is_recognized_as_tempo_object(policy_, request.object))
@@ -271,7 +277,7 @@ void StoredObjects::add_service(const IncomingObject& item) {
   if (reaches_tempo && matches_webhook_selectors(request))
     tracked.unlabelled = check_unlabelled_service(policy_, build_policy_input(item), item.json);
   tracked.original_json = item.json;
-  tracked.service_labels = labels_as_json(request.object);
+  service_labels_.add(request.namespace_name, item.file(), labels_as_json(request.object));
   tracked.different_values = select_annotation_mismatch_findings(decision.findings);
   tracked.unannotated = merge_missing_annotation_findings(std::move(decision.findings), request,
                                                           options_.tempo.kubectl);
@@ -281,10 +287,9 @@ void StoredObjects::add_service(const IncomingObject& item) {
 void StoredObjects::add_monitor(const IncomingObject& item) {
   const kube::JsonValue spec = item.request.object.json()["spec"];
   const kube::LabelSelector selector = kube::read_label_selector(spec["selector"]);
-  const auto labels =
-      item.kind.kind == "PodMonitor" ? &TrackedObject::pod_labels : &TrackedObject::service_labels;
+  LabelIndex& labels = item.kind.kind == "PodMonitor" ? pod_labels_ : service_labels_;
   const auto track_if_selecting = [&](std::string_view name) {
-    if (selects_tracked_object(selector, labels, name)) track(item, name);
+    if (labels.has_match(selector, name)) track(item, name);
   };
   for (const NamespaceOrAll selected : selected_namespaces(item.request.object)) {
     if (selected)
@@ -332,18 +337,6 @@ StoredObjects::TrackedObject& StoredObjects::track(const IncomingObject& item,
   return namespaces_[std::string(namespace_name)][item.file()] = {
              item.manifest(), item.reference(), &item.kind,
              matches_webhook_selectors(item.request)};
-}
-
-bool StoredObjects::selects_tracked_object(const kube::LabelSelector& selector,
-                                           std::string TrackedObject::* labels,
-                                           std::string_view namespace_name) const {
-  const auto objects = namespaces_.find(namespace_name);
-  kube::JsonReader reader;
-  const auto is_selected = [&](const ObjectsByFile::value_type& entry) {
-    const std::string& json = entry.second.*labels;
-    return !json.empty() && kube::matches(selector, kube::StringMap(*reader.read({json})));
-  };
-  return objects != namespaces_.end() && std::ranges::any_of(objects->second, is_selected);
 }
 
 // Lists the files that look like Tempo's in a ConfigMap that no rule selects. The ConfigMap may be
@@ -426,7 +419,7 @@ void StoredObjects::add_finding_to_object(const Place& place, Diagnostic problem
       .add({{.rule = "scan",
              .mode = policy::Mode::audit,
              .what = std::move(problem),
-             .keys_to_remove = std::move(keys_to_remove)}},
+             .annotation = {.keys_to_remove = std::move(keys_to_remove)}}},
            *std::ranges::find(results.rbegin(), results.rend(), owner.file, &CheckResult::file));
 }
 
@@ -461,7 +454,7 @@ void StoredObjects::report_leftover_annotations_and_missing_labels(ObjectsByFile
   for (const auto& [file, tracked] : objects) {
     if (tracked.leftovers)
       add_finding_to_object(location_of_stored_object(file), tracked.leftovers->what, objects,
-                            tracked.leftovers->keys_to_remove);
+                            tracked.leftovers->annotation.keys_to_remove);
     if (tracked.unguarded)
       add_finding_to_object(location_of_stored_object(file), *tracked.unguarded, objects);
     if (tracked.unlabelled) stored_.report.unselected.emplace_back(*tracked.unlabelled).file = file;
@@ -504,7 +497,7 @@ void StoredObjects::check_namespace_objects(ObjectsByFile& objects) {
   if (options.tempo.upgraded_from)
     return merge_run_into_scan_results(plan_upgrade(policy_, options, texts), objects);
   options.include_installation_parts = true;
-  CheckRun run = check_all(policy_, options, std::move(texts));
+  CheckRun run = check_texts(std::move(options), std::move(texts));
   auto parts = options_.include_installation_parts ? run.parts : std::exchange(run.parts, {});
   merge_run_into_scan_results(std::move(run), objects);
   report_leftover_annotations_and_missing_labels(objects);
@@ -526,8 +519,8 @@ void StoredObjects::check_tenant_provisioning(const ResolvedInstallations& insta
   for (InstallationFinding& finding : check_provisioning(policy_, options_, installations))
     if (knows_policies || finding.what.code != code::manifest_no_network_policy.code)
       add_finding_to_object(finding.place, std::move(finding.what), objects);
-  const bool has_tempo = std::ranges::any_of(
-      objects, [](const auto& entry) { return !entry.second.pod_labels.empty(); });
+  const bool has_tempo =
+      std::ranges::any_of(objects, [](const auto& entry) { return entry.second.is_workload; });
   for (const auto& [file, tracked] : objects)
     if (tracked.has_team_limits && !has_tempo)
       add_finding_to_object(
@@ -552,8 +545,7 @@ void StoredObjects::check_network_links() {
   }
 }
 
-ScanResults StoredObjects::judge(std::vector<std::string> failures) && {
-  stored_.failures.insert(stored_.failures.begin(), failures.begin(), failures.end());
+void StoredObjects::check_added_objects() {
   for (auto& [name, objects] : namespaces_) check_namespace_objects(objects);
   for (InstallationFinding& finding : find_storage_conflicts(policy_, options_, stored_.tempos))
     add_finding_to_object(finding.place, std::move(finding.what),
@@ -561,6 +553,16 @@ ScanResults StoredObjects::judge(std::vector<std::string> failures) && {
   check_network_links();
   for (const auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(object);
   summarize_namespaces();
+}
+
+ScanResults StoredObjects::judge(std::vector<std::string> failures) && {
+  stored_.failures.insert(stored_.failures.begin(), failures.begin(), failures.end());
+  check_added_objects();
+  if (replaced_ && stored_.failures.empty()) {
+    replaced_->check_added_objects();
+    if (ScanResults& before = replaced_->stored_; before.failures.empty())
+      stored_.replaced_outcome = std::move(before.outcome);
+  }
   summarize_policy_use();
   for (ResolvedInstallation& tempo : stored_.tempos)
     tempo.installation.place.file = display_file_name(tempo.installation.place.file);

@@ -21,7 +21,7 @@
 namespace tempo_admission::check {
 
 bool is_about_missing_annotation(const policy::Finding& finding) {
-  return !finding.missing.empty() || finding.what.code == code::service_would_patch.code;
+  return !finding.annotation.missing.empty() || finding.what.code == code::service_would_patch.code;
 }
 
 // The hint suggests an empty patch, which makes the webhook add the annotations itself. It avoids
@@ -35,15 +35,15 @@ std::optional<policy::Finding> merge_missing_annotation_findings(
   for (const policy::Finding& finding : findings) {
     const std::string& path = finding.what.path;  // "metadata.annotations[KEY]"
     const auto key = path.substr(path.find('[') + 1, path.rfind(']') - path.find('[') - 1);
-    annotations.push_back(finding.missing.empty() ? key : finding.missing);
+    annotations.push_back(finding.annotation.missing.empty() ? key : finding.annotation.missing);
   }
   policy::Finding merged = std::ranges::max(findings, {}, [](const policy::Finding& finding) {
     return finding.what.severity == Severity::error;
   });
   merged.what.reasons.clear();  // The hint must end with the command.
   merged.what.path = "metadata.annotations";
-  merged.missing = joined(annotations, ", ");
-  merged.what.message = "missing annotations: " + merged.missing;
+  merged.annotation.missing = joined(annotations, ", ");
+  merged.what.message = "missing annotations: " + merged.annotation.missing;
   ShellCommand patch =
       kubectl.with({"-n", service.namespace_name, "patch", "service", service.name, "--type=json"});
   merged.what.hint = "an empty patch adds them:\n" + patch.add_assignment("--patch", "[]").text();
@@ -67,9 +67,10 @@ void copy_annotation_mismatch_hints(const std::vector<policy::Finding>& differen
       if (finding.what.code != original.what.code || finding.what.path != original.what.path ||
           finding.rule != original.rule)
         continue;
+      finding.what.message = original.what.message;
       finding.what.hint = original.what.hint;
       finding.step = original.step;
-      finding.update = original.update;
+      finding.annotation.update = original.annotation.update;
     }
 }
 
@@ -94,7 +95,7 @@ std::optional<policy::Finding> check_leftover_annotations(const policy::Policy& 
   const ShellCommand kubectl = service.terms.kubectl.with({"-n", request.namespace_name});
   finding.what.hint = "remove them with:\n" +
                       annotation_removal_command(kubectl, {std::string(request.name)}, keys).text();
-  finding.keys_to_remove = keys;
+  finding.annotation.keys_to_remove = keys;
   return finding;
 }
 

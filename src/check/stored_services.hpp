@@ -24,9 +24,9 @@ namespace tempo_admission::check {
 // Returns the service/different-value findings among `findings`.
 [[nodiscard]] std::vector<policy::Finding> select_annotation_mismatch_findings(
     const std::vector<policy::Finding>& findings);
-// Copies the hints of `different_values` to the matching findings in `result`. The copied hints are
-// more precise, because they were computed with the Service's managedFields, which show whether the
-// webhook itself wrote a value.
+// Copies the messages and hints of `different_values` to the matching findings in `result`. They
+// are more precise, because they were computed with the Service's managedFields, which show whether
+// the webhook itself wrote a value.
 void copy_annotation_mismatch_hints(const std::vector<policy::Finding>& different_values,
                                     CheckResult& result);
 

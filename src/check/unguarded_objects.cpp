@@ -140,16 +140,12 @@ std::optional<UnselectedService> check_unlabelled_service(const policy::Policy& 
       policy::is_managed_by_operator(request.object) ||
       !would_tempo_label_help_annotate(policy, service, json))
     return std::nullopt;
-  const char* caution =
-      policy::is_load_balancer(request.object)
-          ? "a new annotation may replace a load balancer, so check your rules first; "
-          : "";
   return UnselectedService{
       .file = {},
       .namespace_name = std::string(request.namespace_name),
       .name = std::string(request.name),
       .reason = "it leads to Tempo's pods, but lacks the label app.kubernetes.io/name: tempo",
-      .hint = caution + format_tempo_label_hint(service)};
+      .hint = format_tempo_label_hint(service)};
 }
 
 }  // namespace tempo_admission::check

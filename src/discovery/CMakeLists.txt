@@ -15,9 +15,11 @@ add_room(discovery
     installations/standalone_values.cpp
     installations/stray_values.cpp
     installations/tool_runs.cpp
+    installations/undeployed_files.cpp
     installations/unmounted_files.cpp
     installations/user_written_services.cpp
     layers.cpp
+    links/client_builds.cpp
     links/links.cpp
     links/service_endpoints.cpp
     links/write_targets.cpp
@@ -37,6 +39,7 @@ add_room(discovery
     tools/compose.cpp
     tools/config_objects.cpp
     tools/deployed_directories.cpp
+    tools/inclusion_graph.cpp
     tools/kustomize.cpp
     tools/local_charts.cpp
     tools/prometheus.cpp

@@ -16,6 +16,7 @@
 #include "discovery/installations/scopes.hpp"
 #include "discovery/installations/standalone_values.hpp"
 #include "discovery/installations/stray_values.hpp"
+#include "discovery/installations/undeployed_files.hpp"
 #include "discovery/installations/user_written_services.hpp"
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
@@ -299,6 +300,7 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
   report_unrecognized_tempo_deployments(result.installations, std::move(accounted_files),
                                         repository, result.unread);
   result.wanted = repository.names.missing_hidden_paths();
+  result.undeployed_files = find_undeployed_files(result.installations, scopes, repository);
   return result;
 }
 

@@ -22,6 +22,7 @@ add_room(helm
     other_chart.cpp
     operator_files.cpp
     operator_resource.cpp
+    own_config.cpp
     passage.cpp
     pod_spec.cpp
     running_tempo.cpp

@@ -62,6 +62,12 @@ bool is_former_repository(std::string_view address) {
   return lower_case(address).find(former_repository) != std::string::npos;
 }
 
+bool is_unpinned_tempo_chart(const ChartVersion& chart) {
+  const std::string_view name = base_name(chart.name);
+  return (name == single || name == distributed) && chart.version.empty() &&
+         !chart.name.ends_with(".tgz");
+}
+
 // "1.23.0" of "tempo-1.23.0.tgz"; empty if it is not an archive with a version in its name.
 std::string_view archive_version(std::string_view chart) {
   constexpr std::string_view ending = ".tgz";
@@ -127,10 +133,18 @@ bool is_in_table(std::string_view name) {
 }
 
 bool is_unpinned_in_former_repository(const ChartVersion& chart) {
-  const std::string_view name = base_name(chart.name);
-  return (name == single || name == distributed) && chart.version.empty() &&
-         !chart.name.ends_with(".tgz") &&
+  return is_unpinned_tempo_chart(chart) &&
          (is_former_repository(chart.repository) || is_former_repository(chart.address_of_alias));
+}
+
+// The owner's name is in the repository's HTTP and OCI addresses, and is the alias that its README
+// uses. An alias counts only if no file says what it stands for.
+bool is_unpinned_in_current_repository(const ChartVersion& chart) {
+  const std::string& address =
+      chart.address_of_alias.empty() ? chart.repository : chart.address_of_alias;
+  return is_unpinned_tempo_chart(chart) && !is_unpinned_in_former_repository(chart) &&
+         lower_case(address.empty() ? chart.name : address).find("grafana-community") !=
+             std::string::npos;
 }
 
 std::optional<std::string> chosen_release(const ChartVersion& chart) {

@@ -16,6 +16,7 @@
 #include "helm/move_outcome.hpp"
 #include "helm/moved_keys.hpp"
 #include "helm/opt_outs.hpp"
+#include "helm/own_config.hpp"
 #include "helm/template_reads.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
@@ -519,7 +520,7 @@ std::optional<Diagnostic> check_retention_under_obsolete_key(const ChartContext&
     return find_path(*values.users, path) != nullptr;
   };
   if (values.release->reads(old_retention_key) || effective_retention.source ||
-      !is_text(&effective_retention) ||
+      !is_text(&effective_retention) || !may_reach_config(values, new_retention_key) ||
       std::ranges::any_of(alternative_retention_keys, is_set_by_user))
     return std::nullopt;
   const auto row = std::ranges::find_if(moved_keys, [&](const MovedKey& candidate) {

@@ -16,6 +16,7 @@
 #include "helm/installation.hpp"
 #include "helm/moved_keys.hpp"
 #include "helm/other_chart.hpp"
+#include "helm/own_config.hpp"
 #include "helm/passage.hpp"
 #include "helm/unusable_values.hpp"
 #include "helm/value_trees.hpp"
@@ -113,8 +114,7 @@ class ConfigWriter {
   }
 
   // Renders tempo.yaml from the built-in list of fields that `template_release` writes. If the user
-  // has a custom `config` template, a field is rendered only if that template mentions its values
-  // key.
+  // has a custom `config` template, a field is rendered only if that template writes it too.
   [[nodiscard]] TenantFile render_from_fields(const ChartValues& values,
                                               const ChartRelease& template_release,
                                               std::string_view custom_template = {}) const {
@@ -129,7 +129,7 @@ class ConfigWriter {
         continue;
       }
       if (custom_template.empty() ||
-          custom_template.find(".Values." + source + ' ') != std::string::npos)
+          (!source.empty() && template_writes_field(custom_template, source, field.path)))
         fields.push_back(field);
     }
     Passage passage(texts_);

@@ -71,6 +71,7 @@ class ResourceDecoder {
             in_quotes(text) + " is not a valid duration: tempo-operator cannot read this resource",
             "write it in hours, such as 720h for 30 days", path))
         .offending_value = text;
+    findings_.back().quoted_values = {std::string(text)};
     member.value.scalar = "${" + std::string(operator_duration_variable) + '}';
     return true;
   }

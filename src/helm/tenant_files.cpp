@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <optional>
 #include <span>
 #include <variant>
 #include <vector>
@@ -11,6 +12,7 @@
 #include "helm/duplicate_keys.hpp"
 #include "helm/installation.hpp"
 #include "helm/object_metadata.hpp"
+#include "helm/own_config.hpp"
 #include "helm/passage.hpp"
 #include "helm/template_reads.hpp"
 #include "helm/tenants_chart.hpp"
@@ -96,11 +98,9 @@ class Renderer {
         return;
       report_ignored(found, file);
     } else if (row->meaning == Meaning::config && is_text(&value)) {
-      file.changes.push_back(
-          diagnostic(code::values_not_rendered, file.position,
-                     "this chart writes '" + found.member->key +
-                         "' into tempo.yaml as one string, which Tempo refuses",
-                     "write the tenants as a mapping in 'per_tenant_overrides'"));
+      auto finding = diagnose_defaults_as_string(found, file.position);
+      if (!finding) return;
+      file.changes.push_back(*std::move(finding));
     } else if (row->meaning == Meaning::file && string_of(&value).find("{{") != std::string::npos) {
       return result_.unread.push_back(
           {file.path, file.position, "is a template; check what helm template prints"});
@@ -111,6 +111,27 @@ class Renderer {
     }
     file.object = object_in_tempo_chart(installation_, file);
     result_.files.push_back(std::move(file));
+  }
+
+  // The chart's template of tempo.yaml prints the string with toYaml, which keeps it a string. The
+  // user's own template may ignore it, or print it as the YAML that it contains.
+  [[nodiscard]] std::optional<Diagnostic> diagnose_defaults_as_string(const Found& found,
+                                                                      Position position) const {
+    const ChartValues& values = releases_.back();
+    const std::string path = found.path.substr(installation_.root.size());
+    const std::string hint = "write the tenants as a mapping in 'per_tenant_overrides'";
+    if (!replaces_chart_config(values) || own_config_prints_as_yaml(values, path))
+      return diagnostic(code::values_not_rendered, position,
+                        "this chart writes '" + found.member->key +
+                            "' into tempo.yaml as one string, which Tempo refuses",
+                        hint);
+    if (may_reach_config(values, path)) return std::nullopt;
+    auto finding = diagnostic(
+        code::values_ignored_key, position,
+        "nothing reads " + in_quotes(found.path) + ": the values replace the chart's tempo.yaml",
+        "remove it, or " + hint);
+    finding.offending_value = canonical_text(found.member->value);
+    return finding;
   }
 
   void render_template(const Found& found, TenantFile& file) {

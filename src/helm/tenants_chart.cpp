@@ -153,6 +153,27 @@ TenantFile render_declared_tenants_file(Value values, const Texts& texts) {
   return file;
 }
 
+// Returns whether the release is pinned to a chart before 0.7, which has a default for
+// `networkPolicy.enabled`.
+bool has_network_policy_default(std::string_view version) {
+  version.remove_prefix(std::min(version.find_first_not_of("v=~^ "), version.size()));
+  const auto numbers = names_in_path(version);
+  return numbers.size() > 1 && numbers[0] == "0" && numbers[1].size() == 1 && numbers[1] < "7" &&
+         numbers[1] >= "0";
+}
+
+// Reports what templates/_access_checks.tpl refuses. `values` must be all values of the release.
+void check_network_policy_is_chosen(const Value& values, const Release& release, TenantFile& file) {
+  const Value* enabled = find_path(values, "networkPolicy.enabled");
+  if (file.backend != "gateway" || (enabled != nullptr && !is_null(*enabled)) ||
+      has_network_policy_default(release.chart.version))
+    return;
+  file.changes.push_back(diagnostic(
+      code::values_not_rendered, file.position, "Helm fails: 'networkPolicy.enabled' is not set",
+      "set it to true so that every client needs a token, or to false while clients still reach "
+      "Tempo without the gateway"));
+}
+
 // Every tenant gets a copy of `limits.common`, so a small file could cause unbounded work. The
 // total size of those copies is therefore limited to four times the capacity of a ConfigMap.
 constexpr std::size_t max_inherited_bytes = 4U << 20U;
@@ -317,6 +338,9 @@ void add_files_of_tenants_chart(const ReleaseValues& values, const Settings& set
   TenantFile file = render_declared_tenants_file(*chart_values, texts);
   file.path = values.root + (subchart_key.empty() ? "tenants" : subchart_key);
   file.object = predict_tenants_chart_config_map(values.release, file);
+  // Only a directory search can show that no further values file exists.
+  if (settings.is_search && values.release.is_complete)
+    check_network_policy_is_chosen(*chart_values, values.release, file);
   if (may_lack_lists && items_at(*chart_values, "tenants").empty() &&
       !has_short_form(*chart_values))
     result.unread.push_back(

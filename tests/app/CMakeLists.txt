@@ -19,6 +19,7 @@ add_room_test(app
     manual/completion_test.cpp
     manual/man_page_test.cpp
     report/code_quality_report_test.cpp
+    report/disclosure_test.cpp
     report/json_parts_test.cpp
     report/json_report_test.cpp
     report/markdown_report_test.cpp

@@ -101,7 +101,7 @@ TEST(CommandLine, ReadsWhatCheckIsAskedFor) {
                             "--phase", "mutate", "--mode", "audit", "a.yaml", "-"});
   EXPECT_EQ(check.options.input, InputKind::helm_values);
   EXPECT_EQ(check.format, ReportFormat::sarif);
-  EXPECT_EQ(check.fail_on, FailOn({FailCause::error, FailCause::warning}));
+  EXPECT_EQ(check.fail_on, FailOn({FailCause::error, FailCause::outage, FailCause::warning}));
   EXPECT_EQ(check.options.phase, kube::Phase::mutate);
   EXPECT_EQ(check.policy.ceiling, policy::Mode::audit);
   EXPECT_EQ(check.files, (std::vector<std::string>{"a.yaml", "-"}));

@@ -40,7 +40,7 @@ SHAPES = {
     "units": ("overrides:\n{}", TENANT.replace("000000\n", "MB\n"), FOR_TEMPO_3),
     "misplaced": ("overrides:\n{}", TENANT.replace("    compaction:\n", ""), FOR_TEMPO_3),
     "flat": ("overrides:\n{}", FLAT, FOR_TEMPO_3),
-    "one-line": ("overrides: {{{}}}\n", "t{n}: {{ingestion: {{rate_limit_bytes: {n}MB, burst_size_bytes: 1}}}}, ", FOR_TEMPO_3),
+    "one-line": ("overrides: {{{}}}\n", "t{n}: {{ingestion: {{rate_limit_bytes: {n}MB, burst_size_bytes: 30000000}}}}, ", FOR_TEMPO_3),
     "services": ("{}", SERVICE, ()),
 }
 

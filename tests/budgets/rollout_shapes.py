@@ -14,7 +14,7 @@ LABELS = {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/version": "3.0.3
 KINDS = {"ConfigMap": ("", "v1"), "Deployment": ("apps", "v1"), "TempoStack": ("tempo.grafana.com", "v1alpha1")}
 POLICY = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\n"
 
-# The largest size is just below the limit for that kind of input, which docs/limits.md and docs/enforcing.md give.
+# The largest size is just below the limit for that kind of input, which docs/limits.md gives.
 OF_A_FILE = (52_000, 208_000, 832_000)
 OF_A_MOUNTED_FILE = (12_000, 96_000, 768_000)
 OF_A_POD = (2_000, 8_000, 32_000)

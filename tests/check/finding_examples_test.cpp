@@ -54,7 +54,6 @@ std::string policy_of(const FindingExample& example) {
     return head + documents.front() +
            "tenants:\n- name: rule\n  selector: {}\n  key: overrides.yaml\n"
            "  format: overrides\n";
-  if (has_flag(example, "recommended")) return head + "extends: recommended\n";
   if (!documents.front().starts_with("# the rule\n"))
     return std::string(*policy::preset("default")) + text_limits(example);
   std::string text = head + "services:\n- name: rule\n  selector: {}\n";

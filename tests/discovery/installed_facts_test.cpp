@@ -79,21 +79,21 @@ TEST(Volumes, OfAPodLastUnlessTheyGoWithIt) {
       "[{name: b, persistentVolumeClaim: {claimName: old}}, {name: c, emptyDir: {}},"
       "{name: d, nfs: {server: nas, path: /t}}, {name: e, ephemeral: {}}]");
   EXPECT_EQ(volumes_of(container_in({{"tempo.yaml", pod}})),
-            (Texts{{"/a", "claim 'data-tempo-0'"},
-                   {"/b", "directory 'x' of claim 'old'"},
-                   {"/c", ""},
-                   {"/d", "nfs volume 'nas:/t'"},
-                   {"/e", ""}}));
+            (Texts{{"/a/", "claim 'data-tempo-0'"},
+                   {"/b/", "directory 'x' of claim 'old'"},
+                   {"/c/", ""},
+                   {"/d/", "nfs volume 'nas:/t'"},
+                   {"/e/", ""}}));
 }
 
 TEST(Volumes, OfComposeLastIfTheyHaveANameOrAPath) {
   const auto file = service("volumes: ['a:/a', './b/:/b', /c, 'd:/d'], tmpfs: /e") +
                     "volumes: {d: {name: shared}}";
-  EXPECT_EQ(volumes_of(container_in({{"compose.yaml", file}})), (Texts{{"/a", "volume 'a'"},
-                                                                       {"/b", "directory 'b'"},
-                                                                       {"/c", ""},
-                                                                       {"/d", "volume 'shared'"},
-                                                                       {"/e", ""}}));
+  EXPECT_EQ(volumes_of(container_in({{"compose.yaml", file}})), (Texts{{"/a/", "volume 'a'"},
+                                                                       {"/b/", "directory 'b'"},
+                                                                       {"/c/", ""},
+                                                                       {"/d/", "volume 'shared'"},
+                                                                       {"/e/", ""}}));
 }
 
 TEST(Environment, OfComposeChangesByVariable) {

@@ -29,6 +29,12 @@ namespace tempo_admission::check {
                                              const CheckOptions& options,
                                              std::vector<NamedText> texts, const FixTarget& target);
 
+// Records in each finding of `report`, which check_all() returned for `texts`, what
+// apply_automatic_fixes() does about it. Whether an edit is safe shows only when it is tried, so
+// this fixes the texts for `target`, which should write nothing.
+void predict_fixes(const policy::Policy& policy, const CheckOptions& options,
+                   std::vector<NamedText> texts, const FixTarget& target, CheckReport& report);
+
 // Checks the files against the upgrade's target, `options.tempo.version`. Each finding also records
 // whether the currently running version has it too, and what apply_automatic_fixes() would do about
 // it.

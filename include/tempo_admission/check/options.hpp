@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 
@@ -22,8 +23,11 @@ namespace tempo_admission::check {
 // The name and the contents of one input file.
 struct NamedText {
   std::string file;  // as named on the command line
-  std::string text;
+  std::string text;  // UTF-8 without a byte order mark; it may be invalid
+  // The bytes of a file with a byte order mark. Empty for any other file, whose bytes are `text`.
+  std::string original = {};
 
+  [[nodiscard]] const std::string& bytes() const { return original.empty() ? text : original; }
   friend bool operator==(const NamedText&, const NamedText&) = default;
 };
 
@@ -45,10 +49,15 @@ struct CheckOptions {
   bool names_running_version = false;
   // The chart that Helm values are for. If empty, it is detected from the files or their keys.
   helm::ChartVersion chart = {};
+  // True if a chart from the current repository without a version is read as the newest release.
+  // Otherwise it is read as any release. See report_findings_for_newest_charts().
+  bool assumes_newest_charts = false;
   // The installations that read the input files. They must outlive the check. If the list is empty,
   // the way in which Helm values are merged is derived from the values themselves, and all other
   // files are checked using only the options above.
   std::span<const discovery::Installation* const> installations = {};
+  // The input files, and the files that declare `installations`, that nothing seems to deploy.
+  std::set<std::string> undeployed_files = {};
   // True if a directory search found the files. Documents and objects that are unrelated to Tempo
   // are then skipped.
   bool is_search = false;
@@ -74,7 +83,7 @@ struct CheckOptions {
 struct FixTarget {
   // Called once for each input file, even if it is unchanged. `after` has the same encoding as
   // `before`. If it returns an error, the file counts as unchanged.
-  std::function<Result<void>(const NamedText& before, const std::string& after)> write;
+  std::function<Result<void>(const NamedText& before, const NamedText& after)> write;
   bool is_preview = false;  // `write` only shows the changes
 };
 

@@ -46,6 +46,7 @@ struct Group {
   std::size_t new_files = 0;  // the number of files that are in no earlier group
   // True if --render reads or produces one of the files. No file of the group may then be edited.
   bool is_rendered = false;
+  std::set<std::string> undeployed_files = {};  // as in `CheckOptions`
 };
 
 // Returns `options` adjusted for checking the group. The result must not outlive the group.
@@ -75,9 +76,8 @@ class Planner {
   // must also add every file that contains one of these names.
   [[nodiscard]] WantedWords linking_names() const { return discovery::linking_names(facts_); }
   // Finds the installations and groups their files. A reference to a file is followed only if that
-  // file is in `files`, even if it was not passed to add(). `read` may return any encoding. If
-  // `run` is set, it renders each partly known installation with Helm or a similar tool, and the
-  // output is checked in its place.
+  // file is in `files`, even if it was not passed to add(). If `run` is set, it renders each partly
+  // known installation with Helm or a similar tool, and the output is checked in its place.
   [[nodiscard]] Plan plan(std::vector<std::string_view> files, const discovery::ReadFile& read,
                           const RunRenders& run = {}) const;
   // Adds files that could not be read to `plan.report.not_judged`, the list of unchecked input.

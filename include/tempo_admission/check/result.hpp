@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -66,9 +67,8 @@ struct ReportedFinding {
   // The path of the field in the user's input, such as "tenantsByName.shop.write". It is set only
   // if a chart or the operator generates a different path from it.
   std::string written_path = {};
-  // Only `check --upgrade` sets `after_fix` and `is_new`.
-  FixOutcome after_fix = FixOutcome::left;
-  bool is_new = false;  // the currently running version does not have this finding
+  FixOutcome after_fix = FixOutcome::left;  // set by predict_fixes() and plan_upgrade()
+  bool is_new = false;  // set by plan_upgrade() if the running version does not have this finding
   // If a finding is downgraded to a warning because its installation is only partly known, these
   // three flags record how serious it was before.
   bool may_stop_tempo = false;
@@ -301,6 +301,8 @@ struct CheckRun {
   // It is filled in only if `CheckOptions::include_installation_parts` is set.
   std::vector<ResolvedInstallation> parts = {};
   ServicesByRelease exposed_services = {};  // for the releases in CheckOptions::installations
+  // The locations of the releases whose chart is from the current repository and has no version.
+  std::set<std::string> unpinned_releases = {};
 };
 
 struct Summary {
@@ -313,6 +315,8 @@ struct Summary {
   std::size_t errors = 0;
   std::size_t warnings = 0;
   std::size_t losses = 0;  // the errors and warnings that are about lost traces
+  // The codes of the warnings that are outages. In an upgrade plan, only new ones count.
+  std::set<std::string> outage_codes = {};
   std::size_t suppressed = 0;
   std::size_t not_judged = 0;
   SkippedFiles skipped = {};

@@ -4,10 +4,12 @@
 
 #include <array>
 #include <chrono>
+#include <compare>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -18,6 +20,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/check/label_index.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -33,6 +36,7 @@
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/reach.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 
@@ -71,6 +75,16 @@ inline constexpr std::array stored_kinds = {
                "scan.operator"},
 };
 
+// A scan that needs every error of a file lists this many. It is documented in docs/limits.md.
+inline constexpr std::size_t max_errors_of_long_list = 10'000;
+
+// The installed policy in a preview of another one, with the settings that it runs with.
+struct ReplacedPolicy {
+  policy::Policy policy;
+  std::optional<tempo::ParsedVersion> tempo_version;
+  kube::LabelSelector namespaces, objects;
+};
+
 // The settings of the installed webhook, other than its policy.
 struct InstalledWebhook {
   kube::LabelSelector namespaces, objects;
@@ -80,6 +94,8 @@ struct InstalledWebhook {
   bool annotates = false;
   // False if the webhook is known not to receive workloads, or not to read their ConfigMaps.
   bool checks_workloads = true;
+  // If this is set, the scan checks the same objects under that policy too.
+  std::optional<ReplacedPolicy> replaced = {};
 };
 
 struct ObjectReference {
@@ -139,6 +155,25 @@ struct UnannotatedService {
   std::map<std::string, std::string> annotations = {};
 };
 
+// Identifies an error independently of the policy, whose limits appear in the error's message.
+struct Violation {
+  std::string object, key, tenant, field, code;
+
+  std::strong_ordering operator<=>(const Violation&) const = default;
+};
+
+// The result is the same before and after the URLs in a report are redacted.
+[[nodiscard]] Violation violation_of(const CheckResult& result, const policy::Finding& finding);
+
+// What one policy does to the stored objects, regardless of the webhook's --mode.
+struct PolicyOutcome {
+  // Each violation has its strictest mode, even if the ratchet tolerates it.
+  std::map<Violation, policy::Mode> violations;
+  // The annotations that the next update sets, by Service. The values may be secret.
+  std::map<std::string, std::map<std::string, std::string>> annotations;
+  bool is_cut = false;  // there may be more violations
+};
+
 // The results of a scan. A result's `file` is "NAMESPACE/KIND/NAME". For a finding inside a
 // ConfigMap, "/KEY" is appended.
 struct ScanResults {
@@ -156,6 +191,10 @@ struct ScanResults {
   // How many objects each rule and each limit of the user's policy applies to.
   std::vector<policy::Reach> reach;
   std::vector<policy::PolicyException> suppressions;  // the suppressions that were used
+  // These two are filled in only if `InstalledWebhook::replaced` is set. The second is also nullopt
+  // if an object could not be checked under the replaced policy.
+  PolicyOutcome outcome;
+  std::optional<PolicyOutcome> replaced_outcome;
 };
 
 // The webhook's decision function for a TempoStack or TempoMonolithic.
@@ -171,6 +210,7 @@ class StoredObjects {
         webhook_(std::move(webhook)),
         decide_on_resource_(decide_on_resource) {
     options_.tempo.is_stored = true;
+    if (webhook_.replaced) set_up_comparison(*webhook_.replaced);
   }
 
   // Adds one item of a list response, which may lack the field `kind`. An object that is added
@@ -180,11 +220,15 @@ class StoredObjects {
   // Returns true if any namespace declares gateway tokens. NetworkPolicies and Ingresses need to be
   // listed only in that case.
   [[nodiscard]] bool has_declared_gateway_tokens() const {
-    return !namespaces_with_tokens_.empty();
+    return !namespaces_with_tokens_.empty() ||
+           (replaced_ && !replaced_->namespaces_with_tokens_.empty());
   }
 
   // Records that the scan is not allowed to list an optional kind.
-  void skip(const StoredKind& kind) { stored_.unlisted_kinds.emplace(kind.kind); }
+  void skip(const StoredKind& kind) {
+    stored_.unlisted_kinds.emplace(kind.kind);
+    if (replaced_) replaced_->stored_.unlisted_kinds.emplace(kind.kind);
+  }
 
   // Checks the added objects like check_all() or plan_upgrade(), with two differences. An object
   // counts as denied only if the webhook would deny an edit of it. A Service that lacks annotations
@@ -203,8 +247,7 @@ class StoredObjects {
     const StoredKind* kind = nullptr;  // one of stored_kinds
     bool is_sent = true;               // the webhook's selectors match the object
     bool has_team_limits = false;
-    std::string service_labels = {};  // a Service's labels as JSON; empty for other kinds
-    std::string pod_labels = {};      // a workload's pod labels as JSON; empty for other kinds
+    bool is_workload = false;
     std::optional<policy::Finding> unannotated = {};  // the annotations that a Service lacks
     std::vector<policy::Finding> different_values = {};
     std::optional<policy::Finding> leftovers = {};
@@ -222,6 +265,8 @@ class StoredObjects {
   };
   using ObjectsByFile = std::map<std::string, TrackedObject>;
 
+  void set_up_comparison(const ReplacedPolicy& replaced);
+  [[nodiscard]] Result<void> add_under_own_policy(const StoredKind& kind, std::string_view json);
   void add_workload(const IncomingObject& item);
   void add_config_map(const IncomingObject& item);
   void check_confirmations_config_map(const IncomingObject& item);
@@ -229,11 +274,6 @@ class StoredObjects {
   void add_monitor(const IncomingObject& item);
   void add_operator_resource(const IncomingObject& item);
   TrackedObject& track(const IncomingObject& item, std::string_view namespace_name);
-  // Returns true if the selector matches any tracked object in the namespace. `labels` chooses
-  // which of an object's labels are compared.
-  [[nodiscard]] bool selects_tracked_object(const kube::LabelSelector& selector,
-                                            std::string TrackedObject::* labels,
-                                            std::string_view namespace_name) const;
   [[nodiscard]] policy::Question build_policy_input(const IncomingObject& item) const;
   void record_config_map_without_rule(const IncomingObject& item);
   void add_finding_to_object(const Place& place, Diagnostic problem, ObjectsByFile& objects,
@@ -266,12 +306,15 @@ class StoredObjects {
   void plan_service_annotation_patch(const kube::Object& service,
                                      const policy::Decision& edit_decision, CheckResult& result);
   void predict_verdict_on_next_edit(kube::AdmissionRequest update, CheckResult& result);
+  void record_violations(const CheckResult& result, policy::Mode ceiling);
   void summarize_namespaces();
   void record_files_generated_by_operator(const std::string& namespace_name, std::string manifest);
   void record_used_suppressions(const CheckResult& result);
   void summarize_policy_use();
   void add_to_installation_list(const discovery::Installation& tempo, const ObjectsByFile& objects);
+  [[nodiscard]] CheckRun check_texts(CheckOptions options, std::vector<NamedText> texts) const;
   void check_namespace_objects(ObjectsByFile& objects);
+  void check_added_objects();
   void check_tenant_provisioning(const ResolvedInstallations& installations,
                                  ObjectsByFile& objects);
   // Checks the network links, such as a client's address for Tempo. Each finding is reported on the
@@ -287,6 +330,8 @@ class StoredObjects {
   std::set<std::string, std::less<>> namespaces_with_tokens_;
   kube::JsonReader reader_;
   std::map<std::string, ObjectsByFile, std::less<>> namespaces_;
+  LabelIndex service_labels_;              // of the tracked Services
+  LabelIndex pod_labels_;                  // of the tracked workloads
   std::set<std::string> mounted_objects_;  // the objects that Tempo containers mount, by file
   std::map<std::string, NotJudgedObject> not_judged_;  // by file and key
   // The keys in `not_judged_` of the files that may belong to another product than Tempo.
@@ -298,6 +343,8 @@ class StoredObjects {
   std::vector<policy::FileOutsideConfigMap> planned_files_;
   policy::UsedSuppressions used_suppressions_{policy_, options_.now};
   ScanResults stored_;
+  std::unique_ptr<StoredObjects> replaced_;  // the same objects under `webhook_.replaced`
+  bool is_compared_ = false;                 // true on both sides of that comparison
 };
 
 }  // namespace tempo_admission::check

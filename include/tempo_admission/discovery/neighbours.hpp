@@ -95,9 +95,31 @@ struct ExposedServices {
   bool is_output = false;  // read from the rendered output of a tool
 };
 
+// The settings of a client that an overlay may change, so that the client's file does not show
+// them.
+struct ClientChanges {
+  bool address = false;
+  bool tenant = false;
+  bool tls = false;
+
+  ClientChanges& operator|=(const ClientChanges& other) {
+    address |= other.address;
+    tenant |= other.tenant;
+    tls |= other.tls;
+    return *this;
+  }
+};
+
+// A kustomize build that deploys a client's file together with Tempo.
+struct ClientBuild {
+  std::vector<Place> installations;  // never empty
+  ClientChanges changes = {};
+};
+
 // The addresses in files that belong to no installation, such as those of clients.
 struct ExternalReferences {
   std::vector<AddressReference> mentions = {};
+  std::map<std::string, std::vector<ClientBuild>> builds = {};  // by the file of a mention
   // Maps each file or directory that Compose mounts to the directories of the Compose files that
   // mount it.
   std::map<std::string, std::set<std::string>> mounted = {};

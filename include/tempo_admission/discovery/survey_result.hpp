@@ -19,6 +19,9 @@ struct Survey {
   // Hidden files, such as ".env", that other files refer to but that the search did not list. The
   // caller should look for them; they may not exist.
   std::set<std::string> wanted = {};
+  // Files that nothing seems to deploy, such as a manifest that its directory's kustomization does
+  // not list.
+  std::set<std::string> undeployed_files = {};
 };
 
 }  // namespace tempo_admission::discovery

@@ -109,4 +109,9 @@ inline constexpr std::string_view or_later = "+or-later";
 // Grafana's former repository gets no more releases, so Helm installs its last one.
 [[nodiscard]] bool is_unpinned_in_former_repository(const ChartVersion& chart);
 
+// Returns whether one of Tempo's charts comes from the repository that still gets releases, without
+// a version. Helm installs the newest release, which may have been another at the last
+// installation.
+[[nodiscard]] bool is_unpinned_in_current_repository(const ChartVersion& chart);
+
 }  // namespace tempo_admission::helm

@@ -113,9 +113,9 @@ void BaseTree::attach(check::State& state, Side side) const {
   state.name_of = [this, side](const std::string& file) { return name_of(file, side); };
   state.has_directory = [this, side](const std::string& name) { return has(name, side); };
   state.read = [this, side](const std::string& name) -> std::optional<std::string> {
-    auto text = read_input(root_directory(side) / name);
-    if (!text) return std::nullopt;
-    return *std::move(text);
+    auto file = read_text(root_directory(side) / name);
+    if (!file) return std::nullopt;
+    return std::move(file->text);
   };
 }
 

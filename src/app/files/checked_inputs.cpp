@@ -34,12 +34,16 @@ check::CheckRun check_group(const CheckCommand& command, const policy::Policy& p
   auto texts = read(group.files, inputs, read_failures);
   const auto options = check::options_for_group(group, command.options);
   check::CheckRun run;
-  if (command.plans_upgrade)
+  if (command.plans_upgrade) {
     run = check::plan_upgrade(policy, options, texts);
-  else if (command.fix == FixMode::none || group.is_rendered)
-    run = check::check_all(policy, options, std::move(texts));
-  else
+  } else if (command.fix != FixMode::none && !group.is_rendered) {
     run = fix_files(command, git, policy, options, std::move(texts));
+  } else if (command.format != ReportFormat::text || group.is_rendered) {
+    run = check::check_all(policy, options, std::move(texts));
+  } else {  // Only the text report says what --fix would do.
+    run = check::check_all(policy, options, texts);
+    predict_fixes(command, policy, options, std::move(texts), run.report);
+  }
   if (group.is_rendered && command.fix != FixMode::none && summarize(run.report).errors > 0)
     run.fix_notes.push_back(group.files.front() +
                             ": not fixed: --fix edits nothing that --render reads or makes");

@@ -19,4 +19,10 @@ namespace tempo_admission::app {
                                         const check::CheckOptions& options,
                                         std::vector<check::NamedText> texts);
 
+// Records in the findings of `report` what fix_files() would do about them. Writes nothing, and may
+// be called on any thread.
+void predict_fixes(const CheckCommand& command, const policy::Policy& policy,
+                   const check::CheckOptions& options, std::vector<check::NamedText> texts,
+                   check::CheckReport& report);
+
 }  // namespace tempo_admission::app

@@ -19,8 +19,6 @@
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/shell.hpp"
-#include "tempo_admission/base/utf16.hpp"
-#include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/discovery/mentions.hpp"
 
 namespace tempo_admission::app {
@@ -33,12 +31,8 @@ bool is_output_of_command(const std::string& file) {
 }
 
 // True if the text has only comments and empty documents. jq and yq print a missing value as null.
-bool has_no_content(std::string_view bytes) {
+bool has_no_content(std::string_view text) {
   constexpr std::array<std::string_view, 5> empty_lines = {"", "---", "...", "null", "~"};
-  const auto decoded = as_utf8(bytes);
-  if (!decoded) return false;
-  std::string_view text = *decoded;
-  if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
   while (!text.empty()) {
     const std::string_view line = take_line(text);
     const auto content = without_blanks_around(line.substr(0, line.find('#')));
@@ -47,12 +41,17 @@ bool has_no_content(std::string_view bytes) {
   return true;
 }
 
-// A pipe hides the exit code of the command before it, which prints nothing if it fails.
-Result<std::string> read_with_content(const std::string& file, const Inputs& inputs) {
-  if (inputs.plan.rendered.contains(file)) return inputs.plan.rendered.at(file).text;
+Result<NamedText> read_file_or_pipe(const std::string& file, const Inputs& inputs) {
   const auto piped = inputs.piped.find(file);
-  auto text = piped == inputs.piped.end() ? read_input(file) : Result<std::string>(piped->second);
-  if (!text || !is_output_of_command(file) || !has_no_content(*text)) return text;
+  return piped == inputs.piped.end() ? read_text(file) : Result<NamedText>(piped->second);
+}
+
+// A pipe hides the exit code of the command before it, which prints nothing if it fails.
+Result<NamedText> read_with_content(const std::string& file, const Inputs& inputs) {
+  if (inputs.plan.rendered.contains(file))
+    return NamedText{file, inputs.plan.rendered.at(file).text};
+  auto text = read_file_or_pipe(file, inputs);
+  if (!text || !is_output_of_command(file) || !has_no_content(text->text)) return text;
   return failure((file == "-" ? "standard input" : file) +
                  " is empty: nothing to check; did the command that writes it fail?");
 }
@@ -61,7 +60,7 @@ Result<std::string> read_with_content(const std::string& file, const Inputs& inp
 struct Look {
   std::size_t number = 0;  // among the files that were found
   discovery::FileFacts facts;
-  std::optional<std::string> piped = {};
+  std::optional<NamedText> piped = {};
 };
 
 struct LooksAtBatch {
@@ -71,17 +70,16 @@ struct LooksAtBatch {
 
 // Whoever judges a file that cannot be read says why.
 std::optional<Look> look_at(std::span<const FoundFile> files, std::size_t number,
-                            Result<std::string> text, const check::WantedWords& words) {
+                            Result<NamedText> text, const check::WantedWords& words) {
   const FoundFile& found = files[number];
   if (!text && !found.is_named && !discovery::says_tempo(found.path())) return std::nullopt;
   if (!text) return Look{number, {.file = found.name, .content = discovery::Content::manifests}};
-  NamedText file{found.name, *std::move(text)};
   auto facts = check::look_at(
-      file, found.path(),
+      *text, found.path(),
       found.is_named ? discovery::Chosen::by_name : discovery::Chosen::by_search, words);
   if (!facts) return std::nullopt;
   Look look{number, *std::move(facts)};
-  if (found.is_named && is_output_of_command(found.name)) look.piped = std::move(file.text);
+  if (found.is_named && is_output_of_command(found.name)) look.piped = *std::move(text);
   return look;
 }
 
@@ -106,8 +104,8 @@ void add_files(std::span<const FoundFile> files, const check::WantedWords& words
     LooksAtBatch seen;
     for (auto at = index * batch; at < std::min((index + 1) * batch, files.size()); ++at) {
       if (before[at]) continue;
-      auto text = read_input(files[at].name);
-      if (text && !files[at].is_named && may_be_policy(*text))
+      auto text = read_text(files[at].name);
+      if (text && !files[at].is_named && may_be_policy(text->text))
         seen.possible_policies.insert(files[at].name);
       if (auto look = look_at(files, at, std::move(text), words))
         seen.looks.push_back(*std::move(look));
@@ -160,7 +158,7 @@ bool add_hidden_files(const CheckCommand& command, FoundFiles& found, check::Pla
     found.others.push_back(name);
     if (!has_searched_ending(std::filesystem::path(name).filename().native())) continue;
     // An empty word is in every text: what a reference leads to is always worth parsing.
-    if (auto look = look_at({&*file, 1}, 0, read_input(file->name), {""}))
+    if (auto look = look_at({&*file, 1}, 0, read_text(file->name), {""}))
       planner.add(std::move(look->facts));
   }
   return has_more;
@@ -244,7 +242,7 @@ void plan_by_flag(std::span<const FoundFile> files, InputKind kind, Inputs& inpu
     groups.back().files.push_back(file.name);
     ++groups.back().new_files;
     if (!is_output_of_command(file.name) || inputs.piped.contains(file.name)) continue;
-    if (auto text = read_input(file.name)) inputs.piped[file.name] = *std::move(text);
+    if (auto text = read_text(file.name)) inputs.piped[file.name] = *std::move(text);
   }
 }
 
@@ -271,10 +269,8 @@ Inputs find_inputs(const CheckCommand& command, std::size_t threads) {
 
 discovery::ReadFile reader_of(const Inputs& inputs) {
   return [&inputs](const std::string& file) {
-    const auto piped = inputs.piped.find(file);
-    if (piped != inputs.piped.end()) return std::optional(piped->second);
-    auto text = file.empty() ? failure("no file") : read_input(file);
-    return text ? std::optional(*std::move(text)) : std::nullopt;
+    auto text = read_file_or_pipe(file, inputs);
+    return text ? std::optional(std::move(text->text)) : std::nullopt;
   };
 }
 
@@ -284,7 +280,7 @@ std::vector<NamedText> read(const std::vector<std::string>& files, const Inputs&
   for (const std::string& file : files) {
     auto text = read_with_content(file, inputs);
     if (text)
-      texts.push_back({file, *std::move(text)});
+      texts.push_back(*std::move(text));
     else
       failures.push_back(text.error().message);
   }

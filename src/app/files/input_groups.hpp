@@ -15,10 +15,10 @@ namespace tempo_admission::app {
 
 struct Inputs {
   check::Plan plan;
-  std::size_t files = 0;                     // in all groups
-  bool is_search = false;                    // directories or patterns were given
-  std::map<std::string, std::string> piped;  // the texts of pipes, which can only be read once
-  std::vector<std::string> failures;         // what could not be found
+  std::size_t files = 0;                   // in all groups
+  bool is_search = false;                  // directories or patterns were given
+  std::map<std::string, NamedText> piped;  // the texts of pipes, which can only be read once
+  std::vector<std::string> failures;       // what could not be found
   // Files with addresses. They count as skipped until one is known to lead to a Tempo.
   std::set<std::string> possible_clients;
   std::set<std::string> possible_policies;  // among the files that a search has found

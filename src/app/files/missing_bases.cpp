@@ -16,7 +16,6 @@
 #include "app/input_file.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/shell.hpp"
-#include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/check/plan.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/examine.hpp"
@@ -30,9 +29,9 @@ namespace fs = std::filesystem;
 
 using Paths = std::set<fs::path>;
 
-std::optional<std::string> read_utf8_file(const std::string& file) {
-  const auto text = read_input(file, input_limit_bytes, FileKind::regular);
-  return text ? std::optional(as_utf8(*text).value_or(*text)) : std::nullopt;
+std::optional<std::string> read_regular_file(const std::string& file) {
+  auto contents = read_text(file, input_limit_bytes, FileKind::regular);
+  return contents ? std::optional(std::move(contents->text)) : std::nullopt;
 }
 
 // Normalizes a path to the form that the file search uses, which has no trailing slash.
@@ -56,7 +55,7 @@ fs::path real_path(const fs::path& path) {
 }
 
 Paths paths_included_by(const fs::path& kustomization) {
-  discovery::Documents documents(read_utf8_file);
+  discovery::Documents documents(read_regular_file);
   Paths paths;
   for (const std::string& path : discovery::included_paths(kustomization, documents))
     if (!path.empty() && !path.starts_with('/'))
@@ -87,13 +86,13 @@ std::optional<fs::path> resolve_included_file(const fs::path& path, const fs::pa
 bool contains_tempo_installation(const std::vector<std::string>& files, const fs::path& root) {
   check::Planner planner("default");
   for (const std::string& file : files) {
-    const NamedText text{file, read_utf8_file(file).value_or("")};
+    const NamedText text{file, read_regular_file(file).value_or("")};
     const std::string path = real_path(file).lexically_relative(root);
     // look_at() gets the search word "", which matches every file, so no file is filtered out.
     if (auto facts = check::look_at(text, path, discovery::Chosen::by_search, {""}))
       planner.add(*std::move(facts));
   }
-  const check::Plan plan = planner.plan({files.begin(), files.end()}, read_utf8_file);
+  const check::Plan plan = planner.plan({files.begin(), files.end()}, read_regular_file);
   return !plan.installations.empty() || !plan.report.not_judged.empty();
 }
 

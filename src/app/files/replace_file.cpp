@@ -68,20 +68,26 @@ class NewFile {
 
 }  // namespace
 
-Result<void> replace_file(const NamedText& before, const std::string& text) {
-  const std::string& file = before.file;
+Result<struct stat> status_if_replaceable(const std::string& file) {
   struct stat old{};
   if (::lstat(file.c_str(), &old) != 0) return not_written(file, reason(errno));
   if (S_ISLNK(old.st_mode))
     return not_written(file, "a symbolic link; specify the file that it points to");
   if (!S_ISREG(old.st_mode)) return not_written(file, "not a regular file");
   if (old.st_nlink > 1) return not_written(file, "it has other names (hard links)");
+  return old;
+}
+
+Result<void> replace_file(const NamedText& before, const std::string& text) {
+  const std::string& file = before.file;
+  const auto old = status_if_replaceable(file);
+  if (!old) return tl::unexpected(old.error());
   const DeferredEnd deferred_end;  // until the new file is renamed or removed
   NewFile replacement(file);
-  if (!replacement.is_open() || !replacement.write(text) || !replacement.resemble(old))
+  if (!replacement.is_open() || !replacement.write(text) || !replacement.resemble(*old))
     return not_written(file, reason(errno));
   const auto now = read_input(file, input_limit_bytes, FileKind::regular);
-  if (!now || *now != before.text) return not_written(file, "it was changed in the meantime");
+  if (!now || *now != before.bytes()) return not_written(file, "it was changed in the meantime");
   if (!replacement.rename_to(file)) return not_written(file, reason(errno));
   return {};
 }

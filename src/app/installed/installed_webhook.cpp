@@ -101,13 +101,6 @@ class WebhookContainer {
 
   [[nodiscard]] bool exists() const { return container_.is(kube::JsonType::object); }
 
-  [[nodiscard]] std::string image_tag() const {
-    std::string_view image = container_["image"].string_or_empty();
-    image = image.substr(0, image.find('@'));
-    const auto colon = image.find(':', image.rfind('/') + 1);
-    return std::string(colon == image.npos ? "" : image.substr(colon + 1));
-  }
-
   // Returns the value of `flag`, or else of the environment variable, or "" if neither is set.
   [[nodiscard]] std::string flag_or_env_value(const std::string& flag,
                                               std::string_view variable) const {
@@ -228,6 +221,13 @@ Replicas replicas_of(const kube::Object& deployment) {
           .failure = rollout_failure_of(status)};
 }
 
+template <class T>
+using Lookup = Result<T, PolicyLookupError>;
+
+tl::unexpected<PolicyLookupError> unusable(std::string message) {
+  return tl::unexpected(PolicyLookupError{std::move(message)});
+}
+
 // Looks up the webhook's objects. Like the rest of a scan, it needs only the `list` verb. The
 // returned objects are valid as long as the finder exists.
 class WebhookFinder {
@@ -239,7 +239,7 @@ class WebhookFinder {
 
   // Returns the only object that `is_wanted` accepts, an absent object if there is none, or an
   // error if there are several.
-  Result<kube::Object> find(const check::StoredKind& kind, const std::string& namespace_name,
+  Lookup<kube::Object> find(const check::StoredKind& kind, const std::string& namespace_name,
                             const Filter& is_wanted) {
     std::map<std::string, kube::Object> matches;
     const auto visit = [&](std::string_view json) -> Result<void> {
@@ -253,21 +253,23 @@ class WebhookFinder {
     const auto last_response = api_.list(collection_path(kind, namespace_name), visit, deadline_);
     const std::string resource(kind.resource);
     if (!last_response || !last_response->is_success()) {
-      const bool is_forbidden = last_response && last_response->status == 403;
-      return failure(
-          describe_list_failure(kind, last_response, deadline_) +
-          (is_forbidden
-               ? "; with rights in only some namespaces, scan them with -n and a policy file"
-               : ""));
+      PolicyLookupError error{describe_list_failure(kind, last_response, deadline_),
+                              PolicyLookupError::Cause::request_failed};
+      if (last_response && last_response->status == 403) {
+        error.cause = PolicyLookupError::Cause::forbidden;
+        error.message +=
+            "; with rights in only some namespaces, scan them with -n and a policy file";
+      }
+      return tl::unexpected(std::move(error));
     }
     if (matches.size() > 1)
-      return failure("several " + resource + " are the webhook's, such as " +
-                     matches.begin()->first + " and " + matches.rbegin()->first);
+      return unusable("several " + resource + " are the webhook's, such as " +
+                      matches.begin()->first + " and " + matches.rbegin()->first);
     return matches.empty() ? kube::Object() : matches.begin()->second;
   }
 
   // Returns the validating configuration, or an absent object if the webhook is not registered.
-  Result<kube::Object> find_validating_configuration(std::string_view name) {
+  Lookup<kube::Object> find_validating_configuration(std::string_view name) {
     constexpr std::string_view group = "admissionregistration.k8s.io";
     const auto is_wanted = [&](const kube::Object& configuration) {
       return is_our_webhook_configuration(configuration) &&
@@ -276,22 +278,24 @@ class WebhookFinder {
     auto validating = find({group, {}, "validatingwebhookconfigurations"}, "", is_wanted);
     if (!validating || validating->present()) return validating;
     const auto mutating = find({group, {}, "mutatingwebhookconfigurations"}, "", is_wanted);
+    if (!mutating && mutating.error().cause != PolicyLookupError::Cause::forbidden)
+      return tl::unexpected(mutating.error());
     if (!mutating || !mutating->present()) return validating;
-    return failure("the ValidatingWebhookConfiguration " + in_quotes(mutating->name()) +
-                   " is missing, so only the mutating phase checks writes; upgrade its release to "
-                   "register it again");
+    return unusable("the ValidatingWebhookConfiguration " + in_quotes(mutating->name()) +
+                    " is missing, so only the mutating phase checks writes; upgrade its release to "
+                    "register it again");
   }
 
   // Finds the Deployment behind the webhook's Service. A webhook that is called by URL has no
   // Service reference, so its namespace is taken from Helm's release-namespace annotation.
-  Result<kube::Object> find_webhook_deployment(const kube::Object& configuration) {
+  Lookup<kube::Object> find_webhook_deployment(const kube::Object& configuration) {
     const auto& [first, webhook] = *configuration.json()["webhooks"].begin();
     const kube::JsonValue service_reference = webhook["clientConfig"]["service"];
     const std::string_view name = service_reference["name"].string().value_or(configuration.name());
     const std::string namespace_name(service_reference["namespace"].string().value_or(
         configuration.annotations().find("meta.helm.sh/release-namespace").value_or("")));
     if (namespace_name.empty())
-      return failure("the webhook is called by URL, so its policy is not known");
+      return unusable("the webhook is called by URL, so its policy is not known");
     auto service = find({"", "Service", "services"}, namespace_name,
                         [&](const kube::Object& candidate) { return candidate.name() == name; });
     if (!service) return service;
@@ -306,12 +310,14 @@ class WebhookFinder {
                  (selector.size_hint() > 0 || candidate.name() == name);
         });
     if (deployment && !deployment->present())
-      return failure("no Deployment serves " + namespace_name + '/' + std::string(name));
+      return unusable("no Deployment serves " + namespace_name + '/' + std::string(name));
     return deployment;
   }
 
-  Result<PolicyText> fetch_policy_text(const kube::Object& deployment, const std::string& source) {
-    if (source.starts_with(preset_prefix)) return read_policy_text(source);
+  Lookup<PolicyText> fetch_policy_text(const kube::Object& deployment, const std::string& source) {
+    if (source.starts_with(preset_prefix))
+      return read_policy_text(source).map_error(
+          [](const Error& error) { return PolicyLookupError{error.message}; });
     const auto mount_source = WebhookContainer(deployment).find_config_map_source(source);
     const std::string namespace_name(deployment.namespace_name());
     const auto config_map =
@@ -320,8 +326,8 @@ class WebhookFinder {
     if (!config_map) return tl::unexpected(config_map.error());
     const auto text = config_map->data().find(mount_source.second);
     if (!text)
-      return failure("the webhook's policy " + in_quotes(source) +
-                     " is in no ConfigMap that it mounts as a whole");
+      return unusable("the webhook's policy " + in_quotes(source) +
+                      " is in no ConfigMap that it mounts as a whole");
     return PolicyText{
         namespace_name + "/configmap/" + mount_source.first + '/' + mount_source.second,
         std::string(*text)};
@@ -355,10 +361,9 @@ Result<ReadyPolicy> compile_policy_with_webhook_secret(client::ApiServer& api,
 
 }  // namespace
 
-Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& api,
-                                                             std::string_view name,
-                                                             const PolicyChoice& user_choice,
-                                                             client::Deadline deadline) {
+Result<std::optional<InstalledPolicy>, PolicyLookupError> find_installed_policy(
+    client::ApiServer& api, std::string_view name, const PolicyChoice& user_choice,
+    client::Deadline deadline) {
   WebhookFinder finder(api, deadline);
   const auto registration = finder.find_validating_configuration(name);
   if (!registration) return tl::unexpected(registration.error());
@@ -371,7 +376,7 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
   const auto text = finder.fetch_policy_text(*deployment, choice.source);
   if (!text) return tl::unexpected(text.error());
   auto ready = compile_policy(*text, choice);
-  if (!ready) return failure("the webhook's policy does not load: " + ready.error().front());
+  if (!ready) return unusable("the webhook's policy does not load: " + ready.error().front());
 
   check::InstalledWebhook webhook{
       .namespaces = selector_shared_by_all_webhooks(*registration, "namespaceSelector"),
@@ -391,9 +396,7 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
       read_active_webhooks(*registration),
       container.api_path_of_values_dir_secret(),
       replicas_of(*deployment),
-      container.is_boolean_flag_set("--events", "TEMPO_ADMISSION_EVENTS"),
-      container.image_tag(),
-      std::string(deployment->labels().find(kube::version_label).value_or(""))};
+      container.is_boolean_flag_set("--events", "TEMPO_ADMISSION_EVENTS")};
 }
 
 // If a file with a name such as "installed" exists, `source` means that file.

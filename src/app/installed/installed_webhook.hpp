@@ -57,15 +57,25 @@ struct InstalledPolicy {
   std::string values_secret;
   Replicas replicas;
   bool records_events = false;
-  std::string image_tag;      // empty if the image has none
-  std::string version_label;  // of the Deployment; it may be empty
+};
+
+// The reason why the installed policy is not known.
+struct PolicyLookupError {
+  enum class Cause : std::uint8_t {
+    forbidden,       // The user may not list one of the webhook's objects.
+    request_failed,  // The API server did not answer, or answered with another error.
+    unusable         // A webhook is registered, but its objects do not lead to one valid policy.
+  };
+
+  std::string message;
+  Cause cause = Cause::unusable;
 };
 
 // Reads the installed webhook's policy from the cluster. `name` selects the
 // ValidatingWebhookConfiguration, and may be empty if there is only one. `user_choice` supplies the
 // settings that do not come from the cluster. Returns nullopt if no webhook is registered. Returns
 // an error if an object such as the webhook's Deployment or ConfigMap is missing or unreadable.
-[[nodiscard]] Result<std::optional<InstalledPolicy>> find_installed_policy(
+[[nodiscard]] Result<std::optional<InstalledPolicy>, PolicyLookupError> find_installed_policy(
     client::ApiServer& api, std::string_view name, const PolicyChoice& user_choice,
     client::Deadline deadline);
 

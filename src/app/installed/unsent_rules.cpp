@@ -106,7 +106,7 @@ UnsentRules find_rules_bypassing_webhook(client::ApiServer& api, const Installed
   if (mutating.is_listed) unsent.registered.mutating = mutating.webhooks;
   if (validating.is_listed) {
     unsent.registered.validating = validating.webhooks;
-    unsent.missing_for_rollouts = missing_rollout_webhooks(
+    unsent.missing_webhooks = missing_optional_webhooks(
         policy, {.webhooks = {}, .own_namespace = {}, .names = validating.names});
   }
   unsent.is_complete = mutating.is_listed && validating.is_listed;

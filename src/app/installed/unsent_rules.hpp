@@ -28,9 +28,9 @@ struct UnsentRules {
   bool is_complete = true;             // false if a configuration could not be listed
   bool lacks_mutating_config = false;  // true only if it is known not to exist
   std::string ca_bundle_problem;       // in either configuration; see find_ca_bundle_problem()
-  // The names of the missing webhooks for workloads and tempo-operator resources: the policy needs
-  // them, but they are not registered.
-  std::vector<std::string> missing_for_rollouts;
+  // The names of the missing webhooks for workloads, tempo-operator resources and Secrets: the
+  // policy needs them, but they are not registered.
+  std::vector<std::string> missing_webhooks;
 };
 
 // Compares the policy with the registered webhooks. An exclusion that the selectors of all webhooks

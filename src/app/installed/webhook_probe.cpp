@@ -21,7 +21,6 @@
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
-#include "tempo_admission/kube/chart_range.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/object.hpp"
@@ -39,20 +38,6 @@ constexpr const char* connectivity_advice =
 
 ProbeResult not_tested(std::string reason, std::string next_step) {
   return {ProbeResult::Status::not_tested, std::move(reason), std::move(next_step)};
-}
-
-// Returns whether the webhook is at least version 0.4, which introduced the probe. Returns nullopt
-// if neither the image tag nor the Deployment's version label is a version.
-std::optional<bool> version_supports_probes(const InstalledPolicy& installed) {
-  for (std::string version : {installed.image_tag, installed.version_label}) {
-    if (version.starts_with('v')) version.erase(0, 1);
-    const auto is_in_range = [&](const std::string& range) {
-      return matches(kube::parse_chart_range("release " + range).value(), "release-" + version);
-    };
-    if (is_in_range("<0.4")) return false;
-    if (is_in_range(">=0.4")) return true;
-  }
-  return std::nullopt;
 }
 
 // Returns the registered webhooks with their complete selectors. `unsent.registered` lacks the
@@ -161,18 +146,10 @@ ProbeResult interpret_error_response(const client::Response& response, const pol
 }
 
 // Interprets a dry run that succeeded without the webhook's answer in some admission `phases`. The
-// webhook counts as unreachable only if two other causes are ruled out: a pod that is too old to
-// answer probes, and a phase for which no webhook is registered.
+// webhook counts as unreachable only if it is known to be registered for one of them.
 ProbeResult interpret_unanswered_probe_phases(const std::vector<std::string>& phases,
-                                              const InstalledPolicy& installed,
                                               const UnsentRules& unsent) {
   const std::string silence = "a dry run passed without an answer to " + joined(phases, " or ");
-  if (!version_supports_probes(installed).has_value())
-    return not_tested(silence + ", but its image may be older than 0.4.0, which gives none",
-                      "Give the Deployment its version in the label app.kubernetes.io/version.");
-  if (installed.replicas.is_rollout_unfinished)
-    return not_tested(silence + ", but the earlier pods may be older than 0.4.0, which give none",
-                      "Run this command again after the rollout.");
   if (!unsent.is_complete && !is_one_of("/validate", phases))
     return not_tested(silence + ", and you may not see whether that is registered",
                       "Ask for the right to list mutatingwebhookconfigurations.");
@@ -207,7 +184,7 @@ ProbeResult interpret_probe_response(const client::Response& response, const pol
     result.has_other_policy |= actual->digest != expected.digest;
   }
   if (silent_phases.empty()) return result;
-  if (!is_refused) return interpret_unanswered_probe_phases(silent_phases, installed, unsent);
+  if (!is_refused) return interpret_unanswered_probe_phases(silent_phases, unsent);
   // The dry run may have been refused before it reached these phases, so the missing answers do not
   // prove that the webhook is unreachable.
   result.reason =
@@ -220,8 +197,6 @@ ProbeResult interpret_probe_response(const client::Response& response, const pol
 ProbeResult probe_webhook(client::ApiServer& api, const InstalledPolicy& installed,
                           const UnsentRules& unsent, ProbeNamespaces namespaces,
                           client::Deadline deadline) {
-  if (version_supports_probes(installed) == false)
-    return not_tested("its Deployment is older than 0.4.0", "Upgrade its release.");
   const auto probe = build_probe_in_matching_namespace(
       api, installed.ready.policy, webhooks_with_complete_selectors(installed, unsent),
       std::move(namespaces), deadline);

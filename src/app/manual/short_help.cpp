@@ -21,7 +21,7 @@ struct ShortHelpContent {
 
 ShortHelpContent short_help_content_for(std::string_view command) {
   static const std::vector<ShortHelpContent> usages{
-      {"", {}, {"check .", "scan --policy installed"}},
+      {"", {}, {"check .", "scan"}},
       {"serve",
        {"--tls-cert", "--tls-key", "--policy", "--mode", "--listen", "--read-configmaps",
         "--log-level"},
@@ -30,11 +30,11 @@ ShortHelpContent short_help_content_for(std::string_view command) {
       {"check",
        {"--policy", "--tempo-version", "--base", "--upgrade", "--fix", "--render", "--format",
         "--fail-on", "--explain"},
-       {"check .", "check . --base ../main --fail-on loss"}},
+       {"check .", "check . --base ../main"}},
       {"scan",
        {"--policy", "--context", "--namespace", "--all-namespaces", "--annotate", "--format",
         "--fail-on"},
-       {"scan --policy installed", "scan --context staging -n tracing -o json"}},
+       {"scan", "scan --context staging -n tracing -o json"}},
       {"tenants",
        {"--tenant", "--base", "--cluster", "--namespace", "--all-namespaces", "--format"},
        {"tenants . --tenant shop", "tenants --cluster -n tracing"}},

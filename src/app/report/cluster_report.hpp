@@ -10,6 +10,7 @@
 
 #include "app/command.hpp"
 #include "app/installed/webhook_state.hpp"
+#include "app/report/policy_difference.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/bounded_limits.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -50,6 +51,7 @@ struct ClusterReport {
   std::vector<std::string> scope = {};  // the scanned namespaces; empty for the whole cluster
   bool has_explicit_policy = true;      // false for a scan without --policy
   std::string annotate_command = {};    // the `scan --annotate` command for the same scope
+  std::optional<PolicyDifference> difference = {};  // set only in a preview of another policy
 
   [[nodiscard]] bool is_partial() const { return !scope.empty(); }
 };

@@ -21,6 +21,12 @@ namespace tempo_admission::app {
   return escape_deceptive(text);
 }
 
+// A member of the document's outermost object, without a comma.
+[[nodiscard]] inline std::string json_member(const std::string& name,
+                                             const nlohmann::ordered_json& value) {
+  return "\n  \"" + name + "\": " + json_part(value, 1);
+}
+
 // Null for an empty string, and for the number 0.
 template <class Value>
 [[nodiscard]] nlohmann::ordered_json or_null(const Value& value) {

@@ -132,9 +132,17 @@ OrderedJson to_json(const Summary& summary) {
   return counts;
 }
 
+std::string head_of_json(const OrderedJson& settings) {
+  return '{' + (settings.is_null() ? "" : json_member("settings", settings) + ',') +
+         "\n  \"results\": ";
+}
+
 // One object, written as its parts come.
 class JsonReportWriter : public ReportWriter {
  public:
+  explicit JsonReportWriter(const ReportExtras& extras)
+      : results_(head_of_json(extras.settings), 1), last_members_(extras.last_members) {}
+
   std::string add(CheckReport part) override {
     summary_ += part;
     for (const NotJudgedObject& object : part.not_judged) not_judged_.push_back(to_json(object));
@@ -155,15 +163,18 @@ class JsonReportWriter : public ReportWriter {
   std::string end() override {
     OrderedJson summary = to_json(summary_);
     if (summary_.old) summary["old"] = *summary_.old;
-    return results_.end() + ",\n  \"notJudged\": " + json_part(not_judged_, 1) +
-           ",\n  \"unselectedServices\": " + json_part(unselected_, 1) +
-           ",\n  \"installations\": " + json_part(installations_, 1) +
-           ",\n  \"failures\": " + json_part(failures_as_json(failures()), 1) +
-           ",\n  \"summary\": " + json_part(summary, 1) + "\n}\n";
+    std::string text = results_.end() + ',' + json_member("notJudged", not_judged_) + ',' +
+                       json_member("unselectedServices", unselected_) + ',' +
+                       json_member("installations", installations_) + ',' +
+                       json_member("failures", failures_as_json(failures())) + ',' +
+                       json_member("summary", summary);
+    for (const auto& [name, value] : last_members_.items()) text += ',' + json_member(name, value);
+    return text + "\n}\n";
   }
 
  private:
-  JsonList results_{"{\n  \"results\": ", 1};
+  JsonList results_;
+  OrderedJson last_members_;
   OrderedJson not_judged_ = OrderedJson::array();
   OrderedJson unselected_ = OrderedJson::array();
   OrderedJson installations_ = OrderedJson::array();
@@ -172,8 +183,8 @@ class JsonReportWriter : public ReportWriter {
 
 }  // namespace
 
-std::unique_ptr<ReportWriter> json_writer() {
-  return std::make_unique<JsonReportWriter>();
+std::unique_ptr<ReportWriter> json_writer(const ReportExtras& extras) {
+  return std::make_unique<JsonReportWriter>(extras);
 }
 
 }  // namespace tempo_admission::app

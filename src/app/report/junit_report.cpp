@@ -15,6 +15,7 @@ namespace {
 bool fails(const ReportedFinding& reported, FailOn fail_on) {
   const bool is_error = reported.finding.what.severity == Severity::error;
   if (fail_on.has(FailCause::loss) && policy::is_about_loss(reported.finding.what)) return true;
+  if (fail_on.has(FailCause::outage) && reported.finding.what.is_outage()) return true;
   return fail_on.has(is_error ? FailCause::error : FailCause::warning);
 }
 
@@ -45,7 +46,9 @@ struct Suite {
     const Diagnostic* first = nullptr;
     for (const ReportedFinding& found : result.findings) {
       const Diagnostic& what = found.finding.what;
-      if (first == nullptr && fails(found, fail_on)) first = &what;
+      // An error names the failure, even if a warning comes before it.
+      if (fails(found, fail_on) && (first == nullptr || what.severity > first->severity))
+        first = &what;
       (fails(found, fail_on) ? failing : notes) +=
           xml_text(place_of(result, found) + ": " + what.code + ": " + with_hint(found.finding)) +
           '\n';
@@ -78,10 +81,22 @@ struct Suite {
   }
 };
 
+std::string settings_suite(const ReportExtras& extras) {
+  if (extras.settings.is_null()) return {};
+  std::string output;
+  for (const std::string& note : extras.settings_notes)
+    for (const char c : one_terminal_line(note) + '\n')
+      output += c == '&' || c == '<' || c == '>' ? "&#" + std::to_string(c) + ';' : std::string{c};
+  return "  <testsuite name=\"settings\" tests=\"0\" failures=\"0\" errors=\"0\">\n"
+         "    <system-out>" +
+         output + "</system-out>\n  </testsuite>\n";
+}
+
 // Keeps its text to the end, because the totals come first.
 class JunitWriter : public ReportWriter {
  public:
-  explicit JunitWriter(FailOn fail_on) : fail_on_(fail_on) {}
+  JunitWriter(FailOn fail_on, const ReportExtras& extras)
+      : fail_on_(fail_on), settings_suite_(settings_suite(extras)) {}
 
   std::string add(CheckReport part) override {
     for (const CheckResult& result : part.results) suites_[result.file].add(result, fail_on_);
@@ -107,18 +122,19 @@ class JunitWriter : public ReportWriter {
     }
     return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"tempo-admission "
            "check\" " +
-           all.counts() + ">\n" + all.cases + "</testsuites>\n";
+           all.counts() + ">\n" + all.cases + settings_suite_ + "</testsuites>\n";
   }
 
  private:
   FailOn fail_on_;
+  std::string settings_suite_;
   std::map<std::string, Suite> suites_;
 };
 
 }  // namespace
 
-std::unique_ptr<ReportWriter> junit_writer(FailOn fail_on) {
-  return std::make_unique<JunitWriter>(fail_on);
+std::unique_ptr<ReportWriter> junit_writer(FailOn fail_on, const ReportExtras& extras) {
+  return std::make_unique<JunitWriter>(fail_on, extras);
 }
 
 }  // namespace tempo_admission::app

@@ -46,6 +46,11 @@ std::vector<std::string> affected_installations(const CheckResult& result,
   return {result.tempo_version.empty() ? "" : result.installation};
 }
 
+// Outages have keys of their own, so that a warning is new if the change makes it an outage.
+std::string as_outage(const std::string& key) {
+  return key + '\0' + "outage";
+}
+
 }  // namespace
 
 // Builds the key that matches a finding from before the change with one from after it. The file's
@@ -71,9 +76,12 @@ std::string OldFindings::finding_match_key(const CheckResult& result,
 
 void OldFindings::add(const CheckReport& base_report) {
   for (const CheckResult& result : base_report.results)
-    for (const ReportedFinding& reported : result.findings)
+    for (const ReportedFinding& reported : result.findings) {
+      std::string key = finding_match_key(result, reported, Side::base);
+      if (reported.finding.what.is_outage()) key = as_outage(key);
       for (std::string& location : affected_installations(result, reported))
-        base_findings_[finding_match_key(result, reported, Side::base)].insert(std::move(location));
+        base_findings_[key].insert(std::move(location));
+    }
   for (const NotJudgedObject& gap : base_report.not_judged)
     base_findings_[finding_match_key(gap.file, Side::base,
                                      {unchecked_input_match_key(gap, tree_.prefix())})]
@@ -134,7 +142,10 @@ bool OldFindings::is_old(const CheckResult& result, ReportedFinding& reported) {
   Diagnostic& diagnostic = reported.finding.what;
   bool is_old_and_blocks = false;
   std::erase_if(locations, [&](const std::string& location) {
-    if (!remove_matching_base_finding(key, location)) return false;
+    const bool is_in_base =
+        (!diagnostic.is_outage() && remove_matching_base_finding(key, location)) ||
+        remove_matching_base_finding(as_outage(key), location);
+    if (!is_in_base) return false;
     const bool blocks = is_error_listed_for_installation(refusals_, diagnostic, location);
     is_old_and_blocks |= blocks;
     return !blocks;

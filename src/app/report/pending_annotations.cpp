@@ -58,7 +58,8 @@ bool is_pending_annotation(const check::ReportedFinding& reported) {
 }
 
 std::string annotation_text(const policy::Finding& finding) {
-  return finding.update.empty() ? finding.missing : finding.update + " (new value)";
+  return finding.annotation.update.empty() ? finding.annotation.missing
+                                           : finding.annotation.update + " (new value)";
 }
 
 void PendingAnnotations::add(const check::CheckResult& service) {

@@ -65,7 +65,8 @@ std::string format_refused_edits_cell(const check::EnforcementReadiness& row,
 std::string readiness_cell(const check::EnforcementReadiness& row) {
   if (row.is_exempt) return "exempt";
   const std::string reason = why_not_ready(row);
-  return reason.empty() ? "ready" : "not ready: " + reason;
+  if (!reason.empty()) return "not ready: " + reason;
+  return row.has_other_policy ? "passes the proposed policy" : "ready";
 }
 
 // A multi-line hint contains text to paste, so it is shown only with the finding, not in this cell.

@@ -14,22 +14,15 @@
 
 #include "app/output.hpp"
 #include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/policy/disclosure.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {
 
 namespace {
 
-// The hints' own URLs are examples, so a hint is redacted only with its message or path.
-bool redact_urls(Diagnostic& what) {
-  const bool is_in_message = tempo::redact_urls(what.message);
-  if (!tempo::redact_urls(what.path) && !is_in_message) return false;
-  tempo::redact_urls(what.hint);
-  return true;
-}
-
 void redact_urls(ReportedFinding& found) {
-  if (redact_urls(found.finding.what)) found.excerpt = {};
+  if (policy::redact_quoted_urls(found.finding.what)) found.excerpt = {};
 }
 
 }  // namespace
@@ -70,8 +63,8 @@ void redact_urls(CheckReport& report) {
     tempo::redact_urls(result.name);
     for (ReportedFinding& found : result.findings) redact_urls(found);
     for (SuppressedReport& suppressed : result.suppressed) redact_urls(suppressed.reported);
-    for (check::BlockedEdit& edit : result.blocked_edits) redact_urls(edit.reason);
-    for (check::BlockedEdit& edit : result.audited_edits) redact_urls(edit.reason);
+    for (check::BlockedEdit& edit : result.blocked_edits) policy::redact_quoted_urls(edit.reason);
+    for (check::BlockedEdit& edit : result.audited_edits) policy::redact_quoted_urls(edit.reason);
   }
 }
 
@@ -86,10 +79,19 @@ std::string counts_of_findings(const Summary& summary, std::size_t unannotated) 
 
 int exit_code(const Summary& summary, FailOn fail_on) {
   const bool fails = (fail_on.has(FailCause::error) && summary.errors > 0) ||
+                     (fail_on.has(FailCause::outage) && !summary.outage_codes.empty()) ||
                      (fail_on.has(FailCause::warning) && summary.warnings > 0) ||
                      (fail_on.has(FailCause::not_judged) && summary.not_judged > 0) ||
                      (fail_on.has(FailCause::loss) && summary.losses > 0);
   return fails ? exit_findings : exit_ok;
+}
+
+std::vector<std::string> note_on_failing_outages(const Summary& summary, FailOn fail_on) {
+  Summary others = summary;
+  others.outage_codes.clear();
+  if (exit_code(others, fail_on) == exit_code(summary, fail_on)) return {};
+  const std::vector<std::string> codes(summary.outage_codes.begin(), summary.outage_codes.end());
+  return {"the exit code is 1 because of an outage: " + joined(codes)};
 }
 
 // Standard error has the reasons, so a file is only named here.
@@ -116,21 +118,22 @@ int report_failed_run(const ReportCommand& command, const std::vector<std::strin
   return report_failure(messages);
 }
 
-std::unique_ptr<ReportWriter> writer_of(const ReportCommand& command, Listed listed) {
-  if (command.plans_upgrade) return upgrade_writer(command);
+std::unique_ptr<ReportWriter> writer_of(const ReportCommand& command, Listed listed,
+                                        const ReportExtras& extras) {
+  if (command.plans_upgrade) return upgrade_writer(command, extras);
   switch (command.format) {
     case ReportFormat::json:
-      return json_writer();
+      return json_writer(extras);
     case ReportFormat::sarif:
-      return sarif_writer(command.fail_on);
+      return sarif_writer(command.fail_on, extras);
     case ReportFormat::junit:
-      return junit_writer(command.fail_on);
+      return junit_writer(command.fail_on, extras);
     case ReportFormat::code_quality:
       return code_quality_writer(command.fail_on);
     case ReportFormat::markdown:
       return markdown_writer(command.fail_on, listed);
     case ReportFormat::html:
-      return html_writer(command);
+      return html_writer(command, extras);
     case ReportFormat::text:
       break;
   }

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -86,6 +87,9 @@ void redact_urls(CheckReport& report);
 
 // The exit code of a run that judged all that it was given.
 [[nodiscard]] int exit_code(const Summary& summary, FailOn fail_on);
+// Explains the exit code if only outages cause it, because a report counts those as warnings.
+[[nodiscard]] std::vector<std::string> note_on_failing_outages(const Summary& summary,
+                                                               FailOn fail_on);
 
 // What the text report has. all: each object that a rule selects. by_installation: for the many
 // files of a directory. of_cluster: the objects with findings. quiet: those, without the counts.
@@ -109,6 +113,13 @@ inline constexpr std::string_view run_failed_code = "run-failed";
 // The last line of a text report, and the last section of one in Markdown; empty without failures.
 [[nodiscard]] std::string failures_as_text(const std::vector<RunFailure>& failures);
 [[nodiscard]] std::string failures_as_markdown(const std::vector<RunFailure>& failures);
+
+// What a command adds to its findings. Each format renders the parts that it has a place for.
+struct ReportExtras {
+  nlohmann::ordered_json settings = nullptr;      // The settings file in use, or null.
+  std::vector<std::string> settings_notes = {};   // The same as sentences.
+  nlohmann::ordered_json last_members = nullptr;  // They end the object of a JSON report.
+};
 
 // A report that is printed while files are judged. More results take no more memory, except in
 // JUnit, HTML, the plan of an upgrade, and the text of the installations of a search.
@@ -143,23 +154,27 @@ class ReportWriter {
 
 // Every format cleans what comes from files, and lists what was not judged. Unless the command
 // says otherwise, text is coloured if standard output is a terminal and NO_COLOR is not set.
-[[nodiscard]] std::unique_ptr<ReportWriter> writer_of(const ReportCommand& command, Listed listed);
+[[nodiscard]] std::unique_ptr<ReportWriter> writer_of(const ReportCommand& command, Listed listed,
+                                                      const ReportExtras& extras = {});
 [[nodiscard]] Colour colour_for_standard_output();
 enum class MinorFindings : std::uint8_t { in_one_note, in_full };
 [[nodiscard]] std::unique_ptr<ReportWriter> text_writer(
     Colour colour, Listed listed, MinorFindings minor = MinorFindings::in_one_note);
-[[nodiscard]] std::unique_ptr<ReportWriter> json_writer();
+[[nodiscard]] std::unique_ptr<ReportWriter> json_writer(const ReportExtras& extras = {});
 // Static Analysis Results Interchange Format 2.1.0, for code scanning.
-[[nodiscard]] std::unique_ptr<ReportWriter> sarif_writer(FailOn fail_on);
+[[nodiscard]] std::unique_ptr<ReportWriter> sarif_writer(FailOn fail_on,
+                                                         const ReportExtras& extras = {});
 // One test case per object; findings that `fail_on` selects are failures.
-[[nodiscard]] std::unique_ptr<ReportWriter> junit_writer(FailOn fail_on);
+[[nodiscard]] std::unique_ptr<ReportWriter> junit_writer(FailOn fail_on,
+                                                         const ReportExtras& extras = {});
 // GitLab's report of code quality: a JSON list of findings.
 [[nodiscard]] std::unique_ptr<ReportWriter> code_quality_writer(FailOn fail_on);
 // For the summary of a CI job: a table of findings.
 [[nodiscard]] std::unique_ptr<ReportWriter> markdown_writer(FailOn fail_on,
                                                             Listed listed = Listed::all);
 // One page that loads nothing and has no script. Borrows the command.
-[[nodiscard]] std::unique_ptr<ReportWriter> html_writer(const ReportCommand& command);
+[[nodiscard]] std::unique_ptr<ReportWriter> html_writer(const ReportCommand& command,
+                                                        const ReportExtras& extras);
 
 // What an upgrade of Tempo breaks and changes, object by object, as text, Markdown or JSON. The
 // report is that for the new version.
@@ -169,13 +184,15 @@ struct Upgrade {
   std::string to_patch = {};      // `to` with its patch, if that is known
   std::string unknown_from = {};  // "2.3", if the flag names a release that is not known here
   std::vector<RunFailure> failures = {};
-  bool is_confirmed = true;  // of `to`, as in tempo::is_confirmed()
+  bool is_confirmed = true;                   // of `to`, as in tempo::is_confirmed()
+  nlohmann::ordered_json settings = nullptr;  // as in ReportExtras
 };
 [[nodiscard]] std::string write_upgrade(const CheckReport& report, const Upgrade& upgrade,
                                         ReportFormat format);
 
 // The same for the flags of a command, which must outlive it.
-[[nodiscard]] std::unique_ptr<ReportWriter> upgrade_writer(const ReportCommand& command);
+[[nodiscard]] std::unique_ptr<ReportWriter> upgrade_writer(const ReportCommand& command,
+                                                           const ReportExtras& extras);
 
 // The table of endpoints as Markdown, JSON or text; other formats are written as text.
 [[nodiscard]] std::string write_endpoints(const std::vector<Endpoint>& endpoints,

@@ -123,7 +123,7 @@ OrderedJson rule_of(const std::string& code) {
   return rule;
 }
 
-constexpr const char* sarif_head = R"({
+constexpr const char* sarif_head = R"(
   "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
   "version": "2.1.0",
   "runs": [
@@ -131,12 +131,19 @@ constexpr const char* sarif_head = R"({
       "columnKind": "unicodeCodePoints",
       "results": )";
 
+std::string head_of_sarif(const OrderedJson& settings) {
+  const std::string properties =
+      settings.is_null() ? "" : json_member("properties", {{"settings", settings}}) + ',';
+  return '{' + properties + sarif_head;
+}
+
 // The rules follow the results: only then is it known which are needed. GitHub ignores
 // `suppressions` and opens an alert for every result, so suppressed findings are a property of the
 // run instead.
 class SarifWriter : public ReportWriter {
  public:
-  explicit SarifWriter(FailOn fail_on) : fail_on_(fail_on) {}
+  SarifWriter(FailOn fail_on, const ReportExtras& extras)
+      : fail_on_(fail_on), results_(head_of_sarif(extras.settings), 3) {}
 
   std::string add(CheckReport part) override {
     std::string text;
@@ -176,15 +183,15 @@ class SarifWriter : public ReportWriter {
   }
 
   FailOn fail_on_;
-  JsonList results_{sarif_head, 3};
+  JsonList results_;
   OrderedJson properties_ = {{"suppressedResults", OrderedJson::array()}};
   std::vector<std::string> codes_;
 };
 
 }  // namespace
 
-std::unique_ptr<ReportWriter> sarif_writer(FailOn fail_on) {
-  return std::make_unique<SarifWriter>(fail_on);
+std::unique_ptr<ReportWriter> sarif_writer(FailOn fail_on, const ReportExtras& extras) {
+  return std::make_unique<SarifWriter>(fail_on, extras);
 }
 
 }  // namespace tempo_admission::app

@@ -10,6 +10,7 @@
 #include "app/installed/webhook_state.hpp"
 #include "app/report/cluster_report.hpp"
 #include "app/report/json_parts.hpp"
+#include "app/report/policy_difference.hpp"
 #include "app/report/verdict.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
@@ -30,7 +31,7 @@ nlohmann::ordered_json readiness_json(const check::ScanResults& scan) {
                     {"wouldRefuse", row.blocked.objects},
                     {"wouldPatch", row.patched},
                     {"notGuarded", row.unguarded},
-                    {"ready", !row.is_exempt && why_not_ready(row).empty()},
+                    {"ready", is_ready_to_enforce(row)},
                     {"wronglyScraped", row.wrongly_scraped},
                     {"blockedTenants", row.blocked.tenants},
                     {"auditedObjects", row.audited.objects},
@@ -45,6 +46,14 @@ nlohmann::ordered_json policy_json(const check::UsedPolicy& used_policy) {
           {"installed", state_names.at(static_cast<std::size_t>(used_policy.installed))},
           {"effects", used_policy.effects},
           {"notSent", used_policy.unsent}};
+}
+
+nlohmann::ordered_json difference_json(const PolicyDifference& difference) {
+  return {{"newViolations", difference.added},
+          {"sharedViolations", difference.shared.size()},
+          {"resolvedViolations", difference.resolved},
+          {"changedServices", difference.changed_services},
+          {"partial", difference.is_cut}};
 }
 
 nlohmann::ordered_json rule_matches_json(const ClusterReport& report) {
@@ -132,12 +141,13 @@ nlohmann::ordered_json refused_writes_json(const RecentRefusedWrites& writes) {
 
 }  // namespace
 
-std::string format_scan_only_json_fields(const ClusterReport& report) {
-  const nlohmann::ordered_json members{
+nlohmann::ordered_json scan_only_json_members(const ClusterReport& report) {
+  return {
       {"verdict", verdict_json(verdict_of(report))},
       {"namespaces", readiness_json(report.scan)},
       {"notListed", report.scan.unlisted_kinds},
       {"policy", policy_json(report.scan.policy)},
+      {"difference", report.difference ? difference_json(*report.difference) : nullptr},
       {"reach", rule_matches_json(report)},
       {"exceptions", exceptions_json(report)},
       {"blockedEdits", blocked_edits_json(report.scan.report, &check::CheckResult::blocked_edits)},
@@ -145,10 +155,6 @@ std::string format_scan_only_json_fields(const ClusterReport& report) {
       {"webhook", report.webhook ? webhook_state_json(*report.webhook) : nullptr},
       {"recentWrites",
        report.recent_writes ? refused_writes_json(*report.recent_writes) : nullptr}};
-  std::string text;
-  for (const auto& [name, value] : members.items())
-    text += ",\n  \"" + name + "\": " + json_part(value, 1);
-  return text;
 }
 
 }  // namespace tempo_admission::app

@@ -1,14 +1,13 @@
-// The members that the JSON report of `scan` adds to the JSON report of `check`. docs/scan.md lists
+// The members that the JSON report of `scan` adds to the JSON report of `check`. docs/cli.md lists
 // them.
 #pragma once
 
-#include <string>
+#include <nlohmann/json_fwd.hpp>
 
 #include "app/report/cluster_report.hpp"
 
 namespace tempo_admission::app {
 
-// Returns a JSON fragment that starts with a comma. Insert it before the report's closing brace.
-[[nodiscard]] std::string format_scan_only_json_fields(const ClusterReport& report);
+[[nodiscard]] nlohmann::ordered_json scan_only_json_members(const ClusterReport& report);
 
 }  // namespace tempo_admission::app

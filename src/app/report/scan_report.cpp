@@ -15,8 +15,10 @@
 #include <utility>
 #include <vector>
 #include "app/cluster_access.hpp"
+#include "app/policy_source.hpp"
 #include "app/report/newer_notices.hpp"
 #include "app/report/pending_annotations.hpp"
+#include "app/report/policy_difference.hpp"
 #include "app/report/policy_tables.hpp"
 #include "app/report/readiness_report.hpp"
 #include "app/report/scan_json.hpp"
@@ -52,10 +54,10 @@ void merge_annotation_removal_hints(check::ScanResults& scan, const ScanCommand&
   std::map<std::tuple<std::string, std::string, Keys>, ServiceGroup> groups;
   for (CheckResult& result : scan.report.results)
     for (ReportedFinding& reported : result.findings) {
-      if (reported.finding.keys_to_remove.empty()) continue;
+      if (reported.finding.annotation.keys_to_remove.empty()) continue;
       ServiceGroup& services =
           groups[{result.namespace_name, scan.references.at(result.file).release,
-                  reported.finding.keys_to_remove}];
+                  reported.finding.annotation.keys_to_remove}];
       services.names.push_back(result.name);
       reported.is_covered_by_another = services.first_diagnostic != nullptr;
       if (services.first_diagnostic == nullptr) services.first_diagnostic = &reported.finding.what;
@@ -111,7 +113,19 @@ std::string installation_line(const check::ListedInstallation& tempo) {
   return one_terminal_line(tempo.is_complete ? line : line + ", checked only in part") + '\n';
 }
 
-// A terminal shows the end of a report, so the verdict comes last.
+std::string conclusion_as_text(const std::string& headline, const Lines& details) {
+  std::string text = headline + '\n';
+  for (const std::string& detail : details) text += "  " + one_terminal_line(detail) + '\n';
+  return text;
+}
+
+std::string conclusion_as_markdown(const std::string& headline, const Lines& details) {
+  std::string text = "**" + headline + "**\n\n";
+  for (const std::string& detail : details) text += "- " + markdown_text(detail) + '\n';
+  return text + '\n';
+}
+
+// A terminal shows the end of a report, so the verdict and the result of a preview come last.
 std::string summary_as_text(const ClusterReport& report, const ScanCommand& command) {
   constexpr std::size_t max_column_width = 60;
   std::string text;
@@ -133,8 +147,9 @@ std::string summary_as_text(const ClusterReport& report, const ScanCommand& comm
   if (const Table rows = readiness_table(report); has_rows(rows))
     text += table_as_text(rows) + '\n';
   const Verdict verdict = verdict_of(report);
-  text += verdict.headline() + '\n';
-  for (const std::string& reason : verdict.reasons) text += "  " + one_terminal_line(reason) + '\n';
+  text += conclusion_as_text(verdict.headline(), verdict.reasons);
+  if (const auto& difference = report.difference)
+    text += '\n' + conclusion_as_text(difference->headline(), difference->details());
   return text;
 }
 
@@ -152,10 +167,11 @@ std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& 
   const Verdict verdict = verdict_of(report);
   std::string text = std::string("# ") + report_title + "\n\n" +
                      markdown_text(describe_scan_scope(report, command)) + "\n\n";
-  text += "**" + verdict.headline() + "**\n\n";
-  for (const std::string& reason : verdict.reasons) text += "- " + markdown_text(reason) + '\n';
-  text += '\n' + markdown_table_with_caption(joined(status_lines(report, command), " "),
-                                             readiness_table(report));
+  text += conclusion_as_markdown(verdict.headline(), verdict.reasons);
+  if (const auto& difference = report.difference)
+    text += conclusion_as_markdown(difference->headline(), difference->details());
+  text += markdown_table_with_caption(joined(status_lines(report, command), " "),
+                                      readiness_table(report));
   if (const Table blocked = blocked_edits_table(scan.report); has_rows(blocked))
     text += markdown_section(webhook_enforces_all_rules(report) ? "Whose edits are refused"
                                                                 : "Whose edits would be refused",
@@ -175,8 +191,9 @@ std::string summary_as_markdown(const ClusterReport& report, const ScanCommand& 
 
 // Formats the findings as `check` does, and inserts `before_counts` before the closing summary.
 std::string format_findings_report(check::ScanResults scan, const ScanCommand& command,
-                                   const std::string& before_counts = {}) {
-  const auto writer = writer_of(command, Listed::of_cluster);
+                                   const std::string& before_counts = {},
+                                   const ReportExtras& extras = {}) {
+  const auto writer = writer_of(command, Listed::of_cluster, extras);
   for (std::string& message : scan.failures)
     writer->add_failure({.file = {}, .message = std::move(message)});
   const std::string findings = writer->add(std::move(scan.report));
@@ -193,14 +210,14 @@ std::string format_scan_report(ClusterReport report, const ScanCommand& command)
   NewerNotices().drop_repeats(scan.report);
   if (command.plans_upgrade || !includes_namespace_readiness(command.format))
     return format_findings_report(std::move(scan), command);
-  if (command.format == ReportFormat::text) put_errors_first(scan.report);
-  if (command.format != ReportFormat::json) merge_annotation_removal_hints(scan, command);
-  if (command.format == ReportFormat::html) return scan_as_html(report, command);
   if (command.format == ReportFormat::json) {
-    const std::string members = format_scan_only_json_fields(report);
-    std::string json = format_findings_report(std::move(scan), command);
-    return json.insert(json.rfind("\n}"), members);
+    const ReportExtras extras{.last_members = scan_only_json_members(report)};
+    return format_findings_report(std::move(scan), command, /*before_counts=*/{}, extras);
   }
+  if (report.difference) leave_out_shared_violations(*report.difference, scan.report);
+  if (command.format == ReportFormat::text) put_errors_first(scan.report);
+  merge_annotation_removal_hints(scan, command);
+  if (command.format == ReportFormat::html) return scan_as_html(report, command);
   point_annotation_hints_to_service_list(scan.report);
   if (command.format == ReportFormat::markdown) {
     const std::string summary = summary_as_markdown(report, command);

@@ -60,6 +60,12 @@ bool names_rule(const policy::Finding& finding, Rule rule) {
   return !is_built_in && (finding.what.from_policy || rule == Rule::named);
 }
 
+std::string fix_label(const CheckResult& result, const ReportedFinding& reported) {
+  if (!has_fix(result, reported) || reported.after_fix == check::FixOutcome::left) return "";
+  return reported.after_fix == check::FixOutcome::fixed ? "fixable with --fix"
+                                                        : "--fix leaves a comment to resolve";
+}
+
 // "rule overrides (enforce), overrides.yaml team-a.ingestion.rate_limit_byte": the path names the
 // tenant even if several share the line through an alias or merge key. A line within the key is
 // given only if the file has none for it.
@@ -76,7 +82,7 @@ std::string origin(const CheckResult& result, const ReportedFinding& reported, R
     place.push_back("(line " + std::to_string(finding.what.position.line) + " of the value)");
   if (!finding.key.empty() && !place.empty())
     parts.push_back((parts.empty() ? "at " : "") + joined(place, " "));
-  if (has_fix(result, reported)) parts.emplace_back("fixable with --fix");
+  if (const auto label = fix_label(result, reported); !label.empty()) parts.push_back(label);
   return joined(parts);
 }
 
@@ -266,8 +272,8 @@ void put_result(TerminalText& text, const CheckResult& result) {
     put_finding(text, result, reported, is_object ? Rule::named : Rule::left_out);
 }
 
-// "8 tenants violate the policy", or "" if none does.
-std::string violating_tenants(const CheckResult& result) {
+// "8 tenants violate the policy", or "" if none does. A preview lists only new violations.
+std::string violating_tenants(const CheckResult& result, const Summary& summary) {
   std::set<std::string_view> tenants;
   bool may_be_more = false;
   for (const ReportedFinding& reported : result.findings) {
@@ -279,7 +285,8 @@ std::string violating_tenants(const CheckResult& result) {
   tenants.erase("");
   if (tenants.empty()) return {};
   return at_least_if(may_be_more) + counted(tenants.size(), "tenant") +
-         (tenants.size() == 1 ? " violates" : " violate") + " the policy";
+         (summary.old > 0U ? " newly" : "") + (tenants.size() == 1 ? " violates" : " violate") +
+         " the policy";
 }
 
 // "overrides.yaml:4:7, in ingestion, audit mode". The title has named the object.
@@ -301,9 +308,9 @@ std::string place_in_object(const CheckResult& result, const ReportedFinding& re
   return joined(parts);
 }
 
-void put_stored_title(TerminalText& text, const CheckResult& result) {
+void put_stored_title(TerminalText& text, const CheckResult& result, const Summary& summary) {
   std::vector<std::string> verdicts{result.tempo_version.empty() ? "" : tempo_verdict(result),
-                                    violating_tenants(result)};
+                                    violating_tenants(result, summary)};
   const bool runs = result.tempo_accepts == true && result.tempo_runs != false &&
                     result.tempo_version_from != policy::VersionSource::unknown;
   if (runs && !only_some_load(result) && !verdicts.back().empty())
@@ -319,8 +326,8 @@ void put_stored_title(TerminalText& text, const CheckResult& result) {
 }
 
 // A stored object has no file to open, so its findings lead with the tenant and not with a place.
-void put_stored_result(TerminalText& text, const CheckResult& result) {
-  put_stored_title(text, result);
+void put_stored_result(TerminalText& text, const CheckResult& result, const Summary& summary) {
+  put_stored_title(text, result, summary);
   std::string last_hint;
   for (const ReportedFinding& reported : result.findings) {
     const Diagnostic& what = reported.finding.what;
@@ -397,7 +404,10 @@ class TextWriter : public ReportWriter {
     if (minor_ == MinorFindings::in_one_note) note.take_from(result);
     merge_causes(result, listed_);
     if (listed_ == Listed::of_cluster && result.findings.empty() && note.empty()) return;
-    (listed_ == Listed::of_cluster ? put_stored_result : put_result)(text, result);
+    if (listed_ == Listed::of_cluster)
+      put_stored_result(text, result, summary_);
+    else
+      put_result(text, result);
     put_note(text, note);
     text.end_line();
   }

@@ -113,8 +113,8 @@ std::string page_of_losses(const CheckReport& report, bool is_markdown) {
       const std::string hint = hint_of(found->finding);
       if (!hint.empty()) line += "; " + hint.substr(0, hint.find('\n'));
       text += "- " + escape(line) + '\n';
-      if (!what.hint.empty() && !found->finding.confirmation.empty())
-        text += "  " + escape(found->finding.confirmation) + '\n';
+      if (!what.hint.empty() && !found->finding.loss.confirmation.empty())
+        text += "  " + escape(found->finding.loss.confirmation) + '\n';
     }
   return text.empty() ? ""
                       : (is_markdown ? "## Lost traces\n\n" : "Lost traces:\n\n") + text + '\n';
@@ -351,19 +351,22 @@ std::string as_json(const CheckReport& report, const std::vector<Part>& parts,
   OrderedJson unjudged = OrderedJson::array();
   for (const auto& [object, reason] : not_judged_in(report))
     unjudged.push_back({{"object", object}, {"reason", reason}});
-  const OrderedJson whole{{"from", versions_in(report, upgrade).front()},
-                          {"to", name_of_goal(report, upgrade)},
-                          {"losses", std::move(losses)},
-                          {"objects", std::move(objects)},
-                          {"notJudged", std::move(unjudged)},
-                          {"failures", failures_as_json(upgrade.failures)}};
+  OrderedJson whole;
+  if (!upgrade.settings.is_null()) whole["settings"] = upgrade.settings;
+  whole.update({{"from", versions_in(report, upgrade).front()},
+                {"to", name_of_goal(report, upgrade)},
+                {"losses", std::move(losses)},
+                {"objects", std::move(objects)},
+                {"notJudged", std::move(unjudged)},
+                {"failures", failures_as_json(upgrade.failures)}});
   return json_part(whole, 0) + '\n';
 }
 
 // The plan needs the whole report first.
 class UpgradeWriter : public ReportWriter {
  public:
-  explicit UpgradeWriter(const ReportCommand& command) : command_(command) {}
+  UpgradeWriter(const ReportCommand& command, const ReportExtras& extras)
+      : command_(command), settings_(extras.settings) {}
 
   std::string add(CheckReport part) override {
     std::ranges::move(part.results, std::back_inserter(whole_.results));
@@ -381,18 +384,21 @@ class UpgradeWriter : public ReportWriter {
       upgrade.unknown_from = given;
     upgrade.is_confirmed = is_confirmed(goal);
     upgrade.failures = failures();
+    upgrade.settings = settings_;
     return write_upgrade(whole_, upgrade, command_.format);
   }
 
  private:
   const ReportCommand& command_;
+  OrderedJson settings_;
   CheckReport whole_;
 };
 
 }  // namespace
 
-std::unique_ptr<ReportWriter> upgrade_writer(const ReportCommand& command) {
-  return std::make_unique<UpgradeWriter>(command);
+std::unique_ptr<ReportWriter> upgrade_writer(const ReportCommand& command,
+                                             const ReportExtras& extras) {
+  return std::make_unique<UpgradeWriter>(command, extras);
 }
 
 std::string write_upgrade(const CheckReport& report, const Upgrade& upgrade, ReportFormat format) {

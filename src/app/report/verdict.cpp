@@ -53,22 +53,14 @@ std::string find_namespace_problem(const check::EnforcementReadiness& row) {
   return row.unguarded.empty() ? "" : "an object is not guarded";
 }
 
-bool scan_policy_differs_from_installed(const ClusterReport& report) {
-  return report.scan.policy.installed == check::UsedPolicy::Installed::differs;
-}
-
 // Adds the reason for a scan whose policy is not the installed one, which leaves the verdict
 // unknown. The message speaks only of stored objects, because a scan cannot test the rules that
 // apply only to edits.
-void add_policy_not_installed_reason(const ClusterReport& report, VerdictReasons& reasons) {
-  std::string reason =
-      "The scan used the default policy, but another one is installed. Scan with "
-      "--policy installed.";
-  if (report.has_explicit_policy)
-    reason = reasons.problems.empty()
-                 ? "Nothing stored violates this policy. It is not installed yet."
-                 : "This policy is not installed yet.";
-  reasons.unknowns.insert(reasons.unknowns.begin(), std::move(reason));
+void add_policy_not_installed_reason(VerdictReasons& reasons) {
+  reasons.unknowns.emplace(reasons.unknowns.begin(),
+                           reasons.problems.empty()
+                               ? "Nothing stored violates this policy. It is not installed yet."
+                               : "This policy is not installed yet.");
 }
 
 void add_webhook_reasons(const ClusterReport& report, VerdictReasons& reasons) {
@@ -78,7 +70,10 @@ void add_webhook_reasons(const ClusterReport& report, VerdictReasons& reasons) {
   }
   if (!report.webhook) {
     reasons.unknowns.emplace_back(
-        "The webhook was not tested. Scan with --policy installed to test it.");
+        report.has_explicit_policy
+            ? "The webhook was not tested. Scan with --policy installed to test it."
+            : "You may not read the installed webhook, so the scan used the built-in policy. Give "
+              "--policy with your policy file or your Helm values.");
     return;
   }
   const WebhookState& webhook = *report.webhook;
@@ -90,9 +85,7 @@ void add_webhook_reasons(const ClusterReport& report, VerdictReasons& reasons) {
       reasons.problems.push_back(probe_line(webhook));
       break;
     case ProbeResult::Status::not_tested:
-      // Without --policy, add_policy_not_installed_reason() gives the same advice.
-      if (!scan_policy_differs_from_installed(report) || report.has_explicit_policy)
-        reasons.unknowns.push_back(probe_line(webhook));
+      reasons.unknowns.push_back(probe_line(webhook));
   }
   std::ranges::move(problems_of(webhook), std::back_inserter(reasons.problems));
   if (report.scan.namespaces.empty() && !report.scan.policy.unsent.empty())
@@ -130,9 +123,9 @@ Lines describe_unchecked_namespaces_and_workloads(const ClusterReport& report) {
     lines.push_back("Only " + first_few(report.scope, 2 * max_names_in_reason) +
                     (report.scope.size() == 1 ? " was" : " were") +
                     " scanned, so this says nothing of the rest of the cluster.");
-  if (report.webhook && !report.webhook->unsent.missing_for_rollouts.empty())
-    lines.push_back("Some workloads are not checked, because their webhooks are missing: " +
-                    first_few(report.webhook->unsent.missing_for_rollouts, 1) +
+  if (report.webhook && !report.webhook->unsent.missing_webhooks.empty())
+    lines.push_back("Some objects are not checked, because their webhooks are missing: " +
+                    first_few(report.webhook->unsent.missing_webhooks, 1) +
                     ". Upgrade the release to register them.");
   return lines;
 }
@@ -148,7 +141,7 @@ void add_namespace_reasons(const ClusterReport& report, VerdictReasons& reasons)
   bool is_any_exempt = false;
   std::size_t unread_secrets = 0;
   for (const auto& [name, row] : scan.namespaces) {
-    are_all_ready &= why_not_ready(row).empty();
+    are_all_ready &= row.is_exempt || is_ready_to_enforce(row);
     is_any_exempt |= row.is_exempt;
     unread_secrets += row.unread_secrets.size();
   }
@@ -190,7 +183,8 @@ Verdict verdict_of(const ClusterReport& report) {
   outages.add(report.scan.report);
   reasons.outages = outages.lines();
   add_namespace_reasons(report, reasons);
-  if (scan_policy_differs_from_installed(report)) add_policy_not_installed_reason(report, reasons);
+  if (report.scan.policy.installed == check::UsedPolicy::Installed::differs)
+    add_policy_not_installed_reason(reasons);
   Lines coverage_gaps = describe_unchecked_namespaces_and_workloads(report);
 
   // Several clusters may share a policy, so a rule that matches nothing here does not change the
@@ -213,8 +207,11 @@ std::string why_not_ready(const check::EnforcementReadiness& row) {
   if (std::string problem = find_namespace_problem(row); !problem.empty() || row.is_exempt)
     return problem;
   if (row.is_webhook_unresponsive) return "the webhook does not answer";
-  if (row.has_other_policy) return "another policy is installed";
   return row.is_complete ? "" : "the scan is incomplete";
+}
+
+bool is_ready_to_enforce(const check::EnforcementReadiness& row) {
+  return !row.is_exempt && !row.has_other_policy && why_not_ready(row).empty();
 }
 
 Lines obstacles_to_restart(const check::CheckReport& report) {

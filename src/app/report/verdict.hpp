@@ -36,8 +36,10 @@ struct Verdict {
 [[nodiscard]] Verdict verdict_of(const ClusterReport& report);
 
 // Returns the reason why the webhook should not enforce in a namespace, or "" if the namespace is
-// ready or exempt.
+// exempt or passes the policy of the scan.
 [[nodiscard]] std::string why_not_ready(const check::EnforcementReadiness& row);
+// A namespace is ready only if the policy that it passes is the installed one.
+[[nodiscard]] bool is_ready_to_enforce(const check::EnforcementReadiness& row);
 
 // Returns the names of the objects and files in the report that keep Tempo from starting.
 [[nodiscard]] Lines obstacles_to_restart(const check::CheckReport& report);

@@ -53,7 +53,7 @@ std::set<std::string> namespaces_to_list(const check::StoredKind& kind, const Sc
 }
 
 // Lists all needed objects into `objects`, and returns the error messages. A 403 for an optional
-// kind is not an error, because the RBAC roles from older releases of our chart lack those kinds.
+// kind is not an error, because the manual lets users scan without those permissions.
 Lines list_all_objects(client::ApiServer& api, const ScanCommand& command,
                        check::StoredObjects& objects, Progress& progress) {
   const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;

@@ -101,6 +101,7 @@ ClusterReport build_cluster_report(check::ScanResults scan, ScanSetup& setup) {
 // `original_command` is the command as the user typed it, before the installed webhook's settings
 // were merged in.
 int scan_once(ScanSetup& setup, const ScanCommand& original_command) {
+  set_up_preview(setup);
   const ScanCommand& command = setup.command;
   ServiceAnnotator annotator;
   WriteCounters unused_counters;
@@ -110,7 +111,9 @@ int scan_once(ScanSetup& setup, const ScanCommand& original_command) {
     notes.push_back("annotated 0 Services, because " +
                     explain_why_none_annotated(scan, command.webhook));
   ClusterReport report = build_cluster_report(std::move(scan), setup);
-  report.has_explicit_policy = original_command.names_policy;
+  report.has_explicit_policy = command.names_policy;
+  // Every other report has a line about the policy.
+  if (command.plans_upgrade) print_notes(note_on_built_in_policy(setup));
   report.annotate_command = build_annotate_command(original_command, command.cluster.context);
   if (!includes_namespace_readiness(command.format)) {
     notes.push_back(describe_used_policy(report.scan.policy));
@@ -130,6 +133,7 @@ int scan_once(ScanSetup& setup, const ScanCommand& original_command) {
   if (!write_failures.empty()) return report_failure(write_failures);
   const bool is_empty_plan = command.plans_upgrade && summary.tempo_verdicts == 0;
   if (is_empty_plan && !command.fail_on.is_never()) return exit_findings;
+  print_notes(note_on_failing_outages(summary, command.fail_on));
   return exit_code(summary, command.fail_on);
 }
 
@@ -161,6 +165,8 @@ Result<void, Lines> scan_and_publish_metrics_and_events(const ScanCommand& comma
                                                         ServiceAnnotator& annotator, Log& log) {
   auto setup = set_up_scan(command);
   if (!setup) return tl::unexpected(setup.error());
+  for (const std::string& note : note_on_built_in_policy(*setup))
+    log.say(LogLevel::info, "note", note);
   gauges.record_webhook_registrations(check_webhook_configurations_exist(command, setup->api, log));
   const auto [scan, notes, write_failures, annotated] =
       scan_and_write_to_cluster(*setup, annotator, gauges.writes());
@@ -229,7 +235,11 @@ int run(const ScanCommand& original_command) {
   const auto kubectl =
       prepare_cluster_access(command.cluster, CurrentContextFallback::used, command.timeout);
   if (!kubectl) return report_failed_run(command, {kubectl.error().message});
-  auto setup = set_up_scan(command);
+  // A periodic scan must outlast an API server that is down when it starts. So it only validates
+  // its flags here, and looks for the installed policy before each scan.
+  ScanCommand first_command = command;
+  if (command.every.count() > 0) first_command.names_policy = true;
+  auto setup = set_up_scan(std::move(first_command));
   if (!setup) return report_failed_run(command, setup.error());
   print_warnings(command.adjusted_flags);
   print_warnings(setup->policy.warnings);

@@ -65,9 +65,8 @@ Result<CertificateContent> read_certificate_content(const ServeCommand& command,
 Lines warnings_for_server(const ReadyPolicy& ready) {
   Lines warnings = ready.warnings;
   if (ready.policy.rules().empty())
-    warnings.emplace_back(
-        std::string("the policy has no rules, so every write passes unchanged") +
-        (ready.extends.empty() ? " (add `extends: recommended`, or a rule)" : ""));
+    warnings.emplace_back(std::string("the policy has no rules, so every write passes unchanged") +
+                          (ready.extends.empty() ? " (add `extends: default`, or a rule)" : ""));
   return warnings;
 }
 

@@ -28,7 +28,7 @@ std::filesystem::path directory_of(const std::filesystem::path& path) {
 void act_on(int signal, const ControlledParts& parts) {
   if (signal == SIGHUP) {
     parts.log.say(LogLevel::info, "reload requested");
-    return parts.reloader.force_reload();
+    return parts.reloader.forget_seen_content();
   }
   parts.readiness.drain();
   parts.server.begin_drain();
@@ -46,15 +46,18 @@ int run_control_loop(const ControlledParts& parts, std::chrono::milliseconds pol
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(next_check - Clock::now());
     ::poll(sources.data(), sources.size(),
            static_cast<int>(std::max<std::int64_t>(left.count(), 0)));
-    while (const auto signal = parts.signals.next()) act_on(*signal, parts);
+    while (const auto signal = parts.signals.next()) {
+      act_on(*signal, parts);
+      next_check = Clock::now();
+    }
     if ((sources[1].revents & POLLIN) != 0) break;
     if ((sources[2].revents & POLLIN) != 0) {
       parts.watch.drain();
       next_check = std::min(next_check, Clock::now() + settling_time);
     }
     if (Clock::now() < next_check) continue;
-    next_check = Clock::now() + poll_interval;
-    if (!parts.readiness.is_draining()) parts.reloader.reload_if_changed();
+    if (parts.readiness.is_draining() || parts.reloader.reload_if_changed())
+      next_check = Clock::now() + poll_interval;
   }
   parts.server.join();
   return parts.readiness.is_draining() ? exit_ok : exit_cannot_run;

@@ -30,8 +30,8 @@ void add_violations(const policy::Finding& reason, Refusal& refusal) {
     tempo::redact(tenant);
     refusal.violations.insert({std::move(tenant), reason.what.code});
   };
-  if (reason.losing_tenants.empty()) add_for_tenant(policy::shown_tenant(reason.what));
-  for (const std::string& tenant : reason.losing_tenants) add_for_tenant(tenant);
+  if (reason.loss.losing_tenants.empty()) add_for_tenant(policy::shown_tenant(reason.what));
+  for (const std::string& tenant : reason.loss.losing_tenants) add_for_tenant(tenant);
 }
 
 // Picks one code for each tenant, so that a refused write adds exactly 1 to that tenant's counters.

@@ -18,7 +18,7 @@ constexpr std::size_t max_lines = 20;
 std::map<std::string, std::string> missing_webhook_by_rule(
     const policy::Policy& policy, const RegisteredConfigurations& registered) {
   std::map<std::string, std::string> missing;
-  for (const std::string& name : missing_rollout_webhooks(policy, registered))
+  for (const std::string& name : missing_optional_webhooks(policy, registered))
     missing.emplace(name.substr(0, name.find_first_of("-.")), name);
   return missing;
 }

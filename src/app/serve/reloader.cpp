@@ -1,7 +1,10 @@
 #include "app/serve/reloader.hpp"
 
 #include <chrono>
+#include <filesystem>
 #include <ranges>
+#include <system_error>
+#include <thread>
 #include <utility>
 
 #include "app/input_file.hpp"
@@ -14,11 +17,29 @@
 namespace tempo_admission::app {
 namespace {
 
-// Notes the content in `seen`. A read error counts as content, so that it is reported only once.
+constexpr std::chrono::milliseconds time_between_reads{100};
+
+// A read error counts as content, so that it is reported only once.
+template <class Content>
+const std::string& fingerprint_in(const Result<Content>& content) {
+  return content ? content->fingerprint : content.error().message;
+}
+
+// Notes the content in `seen`.
 template <class Content>
 bool is_new(const Result<Content>& content, std::optional<std::string>& seen) {
-  const std::string& fingerprint = content ? content->fingerprint : content.error().message;
-  return std::exchange(seen, fingerprint) != fingerprint;
+  return std::exchange(seen, fingerprint_in(content)) != fingerprint_in(content);
+}
+
+// The first half of a file that is rewritten in place can be a valid policy. The modification time
+// tells two such halves apart if the file is rewritten again and again.
+bool stays_unchanged(const PolicyChoice& choice, const Result<PolicyContent>& first) {
+  std::error_code missing;
+  const auto modified = std::filesystem::last_write_time(choice.source, missing);
+  std::this_thread::sleep_for(time_between_reads);
+  const auto second = read_policy_content(choice, FileKind::regular);
+  return fingerprint_in(second) == fingerprint_in(first) &&
+         std::filesystem::last_write_time(choice.source, missing) == modified;
 }
 
 // A list that is cut is followed by its length.
@@ -65,9 +86,12 @@ Reloader::Reloader(const ServeCommand& command, Parts parts, policy::Policy poli
   report_expired_certificate();
 }
 
-void Reloader::reload_if_changed() {
+bool Reloader::reload_if_changed() {
   const auto policy = read_policy_content(command_.policy, FileKind::regular);
-  if (is_new(policy, policy_seen_)) report(Reloadable::policy, try_policy(policy), *policy_seen_);
+  const bool is_settled =
+      fingerprint_in(policy) == policy_seen_ || stays_unchanged(command_.policy, policy);
+  if (is_settled && is_new(policy, policy_seen_))
+    report(Reloadable::policy, try_policy(policy), *policy_seen_);
   const auto certificate = read_certificate_content(command_, FileKind::regular);
   if (is_new(certificate, certificate_seen_))
     report(Reloadable::certificate, try_certificate(certificate), *certificate_seen_);
@@ -77,6 +101,7 @@ void Reloader::reload_if_changed() {
   parts_.registration.compare_if_changed(policy_);
   report_expired_suppressions();
   report_expired_certificate();
+  return is_settled;
 }
 
 void Reloader::report_expired_suppressions() {
@@ -96,10 +121,9 @@ void Reloader::report_expired_certificate() {
           : "it ended at " + time + ", so this replica is not ready; renew it");
 }
 
-void Reloader::force_reload() {
+void Reloader::forget_seen_content() {
   policy_seen_.reset();
   certificate_seen_.reset();
-  reload_if_changed();
 }
 
 Result<void> Reloader::try_policy(const Result<PolicyContent>& content) {

@@ -37,9 +37,12 @@ class Reloader {
   // Compares the files with what was seen last and tries new content once. If it is valid it is
   // used; otherwise the old content stays in use, and the log and a metric report the error. A
   // certificate that is only refused for its dates is used as soon as they fit.
-  void reload_if_changed();
-  // The same, but also retries content that was already seen (SIGHUP).
-  void force_reload();
+  //
+  // A new policy is tried only if a second read, 100 ms later, agrees with the first. If it does
+  // not, this returns false, and should be called again at once.
+  [[nodiscard]] bool reload_if_changed();
+  // Makes reload_if_changed() retry content that was already seen (SIGHUP).
+  void forget_seen_content();
 
  private:
   [[nodiscard]] Result<void> try_policy(const Result<PolicyContent>& content);

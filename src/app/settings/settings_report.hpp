@@ -5,6 +5,7 @@
 #include <string>
 
 #include "app/command.hpp"
+#include "app/report/report.hpp"
 
 namespace tempo_admission::app {
 
@@ -12,10 +13,12 @@ namespace tempo_admission::app {
 // base has a settings file.
 [[nodiscard]] nlohmann::ordered_json settings_as_json(const SettingsUse& use);
 
-// Adds to a report the notes on which settings file is used and how it has changed. `start` is the
-// first chunk of the report; for JUnit and HTML, it must be the whole report. GitLab's Code Quality
-// format has no field for such notes, so it is returned unchanged.
-[[nodiscard]] std::string with_settings(std::string start, const CheckCommand& command);
+// Returns which settings file is used and how it has changed, for a ReportWriter to render.
+[[nodiscard]] ReportExtras settings_for_report(const CheckCommand& command);
+
+// Returns the lines about the settings that precede text or Markdown. It is empty for other
+// formats.
+[[nodiscard]] std::string settings_header(const CheckCommand& command);
 
 // Prints the notes about the settings to standard error, for when the report cannot contain them.
 void print_settings_beside(const CheckCommand& command);

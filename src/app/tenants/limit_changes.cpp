@@ -246,9 +246,12 @@ int print_limit_changes(const policy::Policy& policy, const check::State& before
   const std::vector<OrderedJson> changes = std::move(collector).take();
   const OrderedJson access = access_changes_as_json(comparison);
   if (command.format == ReportFormat::json) {
-    OrderedJson document{{"losses", losses}, {"changes", changes}};
+    OrderedJson document;
+    if (const auto settings = settings_as_json(command.settings); !settings.is_null())
+      document["settings"] = settings;
+    document.update({{"losses", losses}, {"changes", changes}});
     document.update(access);
-    print_document(with_settings(json_part(document, 0) + '\n', command));
+    print_document(json_part(document, 0) + '\n');
   } else {
     print_losses_and_changes(losses, changes, new_limits.size() > 1, command);
     for (const OrderedJson& list : access)

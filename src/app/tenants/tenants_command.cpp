@@ -79,11 +79,6 @@ BaseTree open_base_tree(CheckCommand& command) {
   return BaseTree::open_as_copy_of_first_path(command);
 }
 
-// Prints which repository settings are in use, except in JSON output, which has a member for them.
-void print_settings_header(const TenantsCommand& command) {
-  if (command.format != ReportFormat::json) print_document(with_settings({}, command));
-}
-
 // Applies the repository's settings file to the command. Of the file's `fail-on` values, only
 // `loss` applies to `tenants`. The others are intended for `check`.
 Result<void, Lines> apply_repository_settings(TenantsCommand& command) {
@@ -115,7 +110,7 @@ int compare_with_base(TenantsCommand command, const policy::Policy& policy) {
   }
   tree.attach(*before, BaseTree::Side::base);
   tree.attach(*after, BaseTree::Side::today);
-  print_settings_header(command);
+  print_document(settings_header(command));
   return print_limit_changes(policy, *before, *after, command);
 }
 
@@ -135,7 +130,7 @@ int run(TenantsCommand command) {
       command.reads_cluster ? read_cluster(command, *loaded) : read_files(command, loaded->policy);
   if (!state) return report_failure(state.error());
   warn_if_empty(*state);
-  print_settings_header(command);
+  print_document(settings_header(command));
   print_limits(check::tenant_limits(loaded->policy, command.options.tempo, state->installed),
                command);
   return exit_ok;

@@ -49,7 +49,8 @@ class TestSuite {
             Lines{location_prefix(file, test.position) + outcome.error().message});
       Lines unmet = unmet_expectations(test, *outcome, ready_);
       if (!unmet.empty() && ignores_config_maps)
-        unmet.emplace_back("its configMaps were not read, because readConfigMaps.enabled is false");
+        unmet.emplace_back(
+            "its configMaps were not read, because these values turn readConfigMaps off");
       if (unmet.empty())
         ++passed_;
       else
@@ -93,7 +94,7 @@ class TestSuite {
   const ReadyPolicy& ready_;
   policy::Policy policy_ = as_in_webhook(chosen_policy_, ready_);
   std::optional<bool> reads_config_maps_ =
-      ready_.chart.value_or(policy::ChartSettings()).reads_config_maps;
+      ready_.chart ? std::optional(ready_.chart->reads_config_maps) : std::nullopt;
   std::chrono::sys_seconds now_;
   std::vector<FinishedTest> runs_;
   std::size_t passed_ = 0;

@@ -24,7 +24,7 @@ struct WebhookTarget {
 };
 
 // The list `webhooks` of a MutatingWebhookConfiguration or a ValidatingWebhookConfiguration. Only
-// validating webhooks for ConfigMaps ever fail closed.
+// validating webhooks for ConfigMaps and Secrets ever fail closed.
 [[nodiscard]] nlohmann::ordered_json webhook_list(const std::vector<policy::Webhook>& webhooks,
                                                   kube::Phase phase, const WebhookTarget& target);
 
@@ -63,9 +63,9 @@ struct RegisteredConfigurations {
 // The same, but rules that have a reason in the same phases share a line.
 [[nodiscard]] std::vector<std::string> describe_by_reason(const std::vector<policy::Unsent>& all);
 
-// The names of the webhooks for workloads and the operator that the policy needs, and that are not
-// registered.
-[[nodiscard]] std::vector<std::string> missing_rollout_webhooks(
+// The names of the webhooks for workloads, the operator and Secrets that the policy needs, and that
+// are not registered.
+[[nodiscard]] std::vector<std::string> missing_optional_webhooks(
     const policy::Policy& policy, const RegisteredConfigurations& registered);
 
 }  // namespace tempo_admission::app

@@ -152,11 +152,11 @@ std::vector<std::string> describe_by_reason(const std::vector<policy::Unsent>& a
   return lines;
 }
 
-std::vector<std::string> missing_rollout_webhooks(const policy::Policy& policy,
-                                                  const RegisteredConfigurations& registered) {
+std::vector<std::string> missing_optional_webhooks(const policy::Policy& policy,
+                                                   const RegisteredConfigurations& registered) {
   std::vector<std::string> missing;
   for (const policy::Webhook& webhook : policy::webhooks_for(policy).validating)
-    if (!webhook.group.empty() && !registered.names.contains(webhook.name))
+    if (is_optional(webhook) && !registered.names.contains(webhook.name))
       missing.push_back(webhook.name);
   return missing;
 }

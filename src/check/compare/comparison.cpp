@@ -7,10 +7,10 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 #include "check/compare/change_rules.hpp"
+#include "check/compare/empty_revocations.hpp"
 #include "check/compare/unjudged_changes.hpp"
 #include "check/judge/shared_stores.hpp"
 #include "check/judge/upgrade_start.hpp"
@@ -27,6 +27,7 @@
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/disclosure.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -149,8 +150,8 @@ void report_trace_losses_despite_broken_config(const InstallationPair& pair,
       find_config_map_source(pair.after, TextFormat::overrides) != nullptr)
     return;
   for (const policy::Finding& finding : update.findings)
-    if (!finding.losing_tenants.empty())
-      result.findings.push_back({.finding = finding, .tenants = finding.losing_tenants});
+    if (!finding.loss.losing_tenants.empty())
+      result.findings.push_back({.finding = finding, .tenants = finding.loss.losing_tenants});
 }
 
 // Removes the advice on how to confirm a loss of traces if the update also violates the policy's
@@ -159,7 +160,7 @@ void drop_confirmation_hints_if_retention_denied(const policy::Decision& update,
                                                  CheckResult& result) {
   if (std::ranges::none_of(update.findings, policy::denies_for_retention)) return;
   for (ReportedFinding& reported : result.findings)
-    reported.finding.confirmation = reported.finding.owners_entry = std::string();
+    reported.finding.loss.confirmation = reported.finding.loss.owners_entry = std::string();
 }
 
 class InstallationComparer {
@@ -248,7 +249,7 @@ class InstallationComparer {
     const ResolvedInstallation& resolved = pair.after != nullptr ? *pair.after : *pair.before;
     const policy::Text* text = pair.after != nullptr ? resolved.setup.text(format) : nullptr;
     const auto locate = [&](policy::Finding& finding) {
-      if (has_secret(resolved)) policy::forget_values(finding.what);
+      if (has_secret(resolved)) finding = policy::hidden_for_secret(finding);
       return locate_finding(std::move(finding), resolved, text);
     };
     for (policy::Finding& finding : decision.findings)
@@ -327,6 +328,13 @@ class InstallationComparer {
       collector_.add({{"check", policy::Mode::warn, {}, *std::move(diagnostic)}}, result);
   }
 
+  void report_empty_revocations(const InstallationPair& pair, const State& before,
+                                CheckResult& result) const {
+    for (Diagnostic& diagnostic :
+         find_empty_revocations(pair, before.installed.declarations, options_.now.value()))
+      collector_.add({{"check", policy::Mode::enforce, {}, std::move(diagnostic)}}, result);
+  }
+
   [[nodiscard]] CheckResult compare_pair(const InstallationPair& pair,
                                          const std::set<std::string, std::less<>>& onboarded) {
     CheckResult result = make_empty_result_for_installation(
@@ -389,11 +397,12 @@ class InstallationComparer {
   std::vector<std::string> notes_;
 };
 
-bool has_provisioning_backend(const ResolvedInstallation& declaration, std::string_view name) {
-  const auto object = nlohmann::json::parse(declaration.sources.front().object, nullptr, false);
+bool is_for_gateway(const ResolvedInstallation* declaration) {
+  if (declaration == nullptr) return false;
+  const auto object = nlohmann::json::parse(declaration->sources.front().object, nullptr, false);
   const auto backend = nlohmann::json::json_pointer("/metadata/annotations") /
                        std::string(tempo::backend_annotation);
-  return object.contains(backend) && object.at(backend) == std::string(name);
+  return object.contains(backend) && object.at(backend) == std::string(tempo::gateway_backend);
 }
 
 void add_access_changes(const InstallationPair& pair, const std::string& place,
@@ -409,12 +418,7 @@ void add_access_changes(const InstallationPair& pair, const std::string& place,
   }
   for (tempo::AccessChange& change : changes)
     comparison.access_changes.emplace_back(place, std::move(change.line));
-  if (has_provisioning_backend(pair.after != nullptr ? *pair.after : *pair.before,
-                               tempo::admin_api_backend))
-    for (std::string& line : tempo::describe_unrevoked_tokens(before, after, now))
-      comparison.access_changes.emplace_back(place, std::move(line));
-  if (pair.after == nullptr || !has_provisioning_backend(*pair.after, tempo::gateway_backend))
-    return;
+  if (!is_for_gateway(pair.after)) return;
   for (tempo::ClientRestart& restart : tempo::find_required_client_restarts(before, after, now))
     comparison.restarts.emplace_back(place, std::move(restart));
 }
@@ -465,6 +469,7 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
     add_access_changes(pair, result.installation, options.now.value(), comparison);
     if (pair.before == nullptr) continue;
     comparer.report_update_rule_violations(pair, TextFormat::declared_tenants, result);
+    if (is_for_gateway(pair.after)) comparer.report_empty_revocations(pair, before, result);
     add_result_if_not_empty(std::move(result), report);
   }
   comparison.refusals = comparer.take_webhook_refusals();

@@ -16,6 +16,7 @@
 
 #include "check/fix/edited_text.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/yaml/encoding.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -144,6 +145,11 @@ std::size_t errors_fixed(const CheckRun& after, const CheckRun& before) {
   return errors - std::min(errors, summarize(after.report).errors);
 }
 
+NamedText with_text(const NamedText& file, std::string text) {
+  std::string original = file.original.empty() ? "" : yaml::encoded_like(file.original, text);
+  return {file.file, std::move(text), std::move(original)};
+}
+
 // One round: takes the proposals that make nothing worse.
 class Round {
  public:
@@ -228,7 +234,7 @@ class Round {
       if (text != edited.end() && text->second.add(one->edits(buffer))) ++next.count;
     }
     for (const NamedText& one : before_.texts)
-      next.texts.push_back({one.file, edited.find(one.file)->second.result()});
+      next.texts.push_back(with_text(one, edited.find(one.file)->second.result()));
     if (next.texts == before_.texts) return false;
     ++judgements_;
     caused_.clear();

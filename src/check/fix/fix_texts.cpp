@@ -11,7 +11,7 @@
 #include "check/input/subject.hpp"
 #include "check/judge/scrape_findings.hpp"
 #include "check/judge/unfinished_fixes.hpp"
-#include "tempo_admission/base/utf16.hpp"
+#include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
@@ -103,38 +103,33 @@ std::vector<std::vector<NamedText>> batches_of(const CheckOptions& options,
 std::string_view why_sealed(const std::vector<NamedText>& texts) {
   std::size_t encrypted = 0;
   for (const NamedText& one : texts) {
-    const auto text = as_utf8(one.text);
-    if (!text) return "not valid UTF-16; save the file as UTF-8";
-    if (is_encrypted(*text)) ++encrypted;
+    // Its invalid parts could not be written back.
+    if (has_utf16_mark(one.original) && !is_valid_utf8(one.text))
+      return "not valid UTF-16; save the file as UTF-8";
+    if (is_encrypted(one.text)) ++encrypted;
   }
   // SOPS keeps a checksum of all values, and refuses a file that was changed.
   return encrypted == texts.size() ? "encrypted with SOPS; fix the decrypted file" : "";
 }
 
-// Edits are made in UTF-8; the texts come back in their own encoding.
 Fixed fix_unless_sealed(const std::vector<NamedText>& texts, const Judge& judge,
                         const Checks& checks) {
   if (!why_sealed(texts).empty()) return {.texts = texts, .judged = judge(texts)};
-  auto decoded = texts;
-  for (NamedText& one : decoded) one.text = as_utf8(one.text).value_or("");
-  Fixed fixed = fix(decoded, judge);
+  Fixed fixed = fix(texts, judge);
   // Few fixes lose anything, so only one that does is made again, with a look at each edit.
   const auto loses_traces = [&](const std::vector<NamedText>& after) {
-    return after != decoded && checks.loses_traces(decoded, after);
+    return after != texts && checks.loses_traces(texts, after);
   };
-  if (loses_traces(fixed.texts)) fixed = fix(decoded, judge, loses_traces);
-  for (std::size_t i = 0; i < texts.size(); ++i)
-    fixed.texts[i].text = encoded_like(texts[i].text, fixed.texts[i].text);
+  if (loses_traces(fixed.texts)) fixed = fix(texts, judge, loses_traces);
   return fixed;
 }
 
 // A file in which a setting is only a comment loads, and does something else than before: that is
 // an error of --fix. Returns how many there are.
 std::size_t fail_on_comments(const NamedText& fixed, CheckReport& report) {
-  // A check finds them only in UTF-8, and only in files that have a result.
-  const std::string text = as_utf8(fixed.text).value_or("");
+  // A check finds them only in files that have a result.
   CheckResult own;
-  own.findings = unfinished_fixes(LineIndex(text));
+  own.findings = unfinished_fixes(LineIndex(fixed.text));
   const auto count = own.findings.size();
   const auto raise = [&](CheckResult& result) {
     std::size_t raised = 0;
@@ -200,7 +195,7 @@ std::vector<NamedText> texts_after(const std::vector<Correction>& corrections) {
 void write_texts(const FixTarget& target, Correction& correction,
                  std::vector<std::string>& failures) {
   for (std::size_t i = 0; i < correction.before.size(); ++i) {
-    const auto written = target.write(correction.before[i], correction.fixed.texts[i].text);
+    const auto written = target.write(correction.before[i], correction.fixed.texts[i]);
     if (written) continue;
     failures.push_back(written.error().message);
     correction.is_written = false;
@@ -253,13 +248,6 @@ CheckRun fix_texts(const CheckOptions& options, std::vector<NamedText> texts, co
   for (const Correction& one : corrections)
     if (one.is_written) describe_correction(options, target, one, run);
   return run;
-}
-
-CheckReport report_after_fix(const CheckOptions& options, std::vector<NamedText> texts,
-                             const Checks& checks) {
-  const Judge judge =
-      judge_for_edits(options, wrongly_scraped_services(options, texts, checks), checks);
-  return judge(texts_after(corrections_of(options, std::move(texts), judge, checks))).report;
 }
 
 }  // namespace tempo_admission::check

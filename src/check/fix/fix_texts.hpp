@@ -19,8 +19,4 @@ struct Checks {
 [[nodiscard]] CheckRun fix_texts(const CheckOptions& options, std::vector<NamedText> texts,
                                  const Checks& checks, const FixTarget& target);
 
-// Returns the report that the files would get after fix_texts(), without writing anything.
-[[nodiscard]] CheckReport report_after_fix(const CheckOptions& options,
-                                           std::vector<NamedText> texts, const Checks& checks);
-
 }  // namespace tempo_admission::check

@@ -80,7 +80,8 @@ FixOutcome how_it_was_fixed(const ReportedFinding& found) {
                                                                    : FixOutcome::fixed;
 }
 
-void note_outcomes(CheckResult& result, const CheckResult& fixed) {
+// Returns the findings that only the fixed file has.
+OtherFindings note_outcomes(CheckResult& result, const CheckResult& fixed) {
   OtherFindings left(fixed);
   std::vector<ReportedFinding*> gone;
   for (ReportedFinding& found : result.findings)
@@ -90,8 +91,7 @@ void note_outcomes(CheckResult& result, const CheckResult& fixed) {
     const bool has_moved = found->finding.what.edits.empty() && left.take(*found, SameUpTo::code);
     if (!has_moved) found->after_fix = how_it_was_fixed(*found);
   }
-  for (const auto& [traits, finding] : left.rest())
-    if (finding->what.stops_tempo()) result.findings.emplace_back().finding = *finding;
+  return left;
 }
 
 }  // namespace
@@ -107,6 +107,14 @@ void note_new_findings(const CheckReport& running, tempo::Version version, Check
 
 void note_fix_outcomes(const CheckReport& fixed, CheckReport& report) {
   for_each_pair(report, fixed, note_outcomes);
+}
+
+void note_fix_outcomes_and_uncovered_errors(const CheckReport& fixed, CheckReport& report) {
+  for_each_pair(report, fixed, [](CheckResult& result, const CheckResult& other) {
+    const OtherFindings uncovered = note_outcomes(result, other);
+    for (const auto& [traits, finding] : uncovered.rest())
+      if (finding->what.stops_tempo()) result.findings.emplace_back().finding = *finding;
+  });
 }
 
 }  // namespace tempo_admission::check

@@ -68,9 +68,12 @@ std::string_view suggest_field_name(const SupportedKind& supported, std::string_
 Diagnostic unknown_name_error(const FindingInfo& info, const std::string& noun,
                               const std::string& spelling, const yaml::Node& node) {
   constexpr std::size_t max_shown_bytes = 64;
-  return diagnostic(info, node ? node.written_at() : Position{},
-                    "unknown " + noun + " '" + shortened_to_bytes(spelling, max_shown_bytes) +
-                        "': the API server refuses the object");
+  Diagnostic error =
+      diagnostic(info, node ? node.written_at() : Position{},
+                 "unknown " + noun + " '" + shortened_to_bytes(spelling, max_shown_bytes) +
+                     "': the API server refuses the object");
+  if (spelling.size() <= max_shown_bytes) error.quoted_values = {spelling};
+  return error;
 }
 
 // Reports a v1 object that has `data` but an unknown kind. It must be meant as a ConfigMap or a

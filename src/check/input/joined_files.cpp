@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "tempo_admission/base/line_index.hpp"
-#include "tempo_admission/base/utf8.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -18,7 +17,6 @@ void shift(Edit& edit, std::uint32_t lines) {
 }  // namespace
 
 void JoinedFiles::add(std::string name, std::string text) {
-  if (text.starts_with(byte_order_mark)) text.erase(0, byte_order_mark.size());
   if (!text.ends_with('\n')) text += '\n';
   const auto lines = LineIndex(text).line_count() - 1;
   files_.push_back({std::move(name), std::move(text), lines_});

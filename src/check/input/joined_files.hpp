@@ -18,7 +18,7 @@ class JoinedFiles {
     std::uint32_t lines_before = 0;  // in the joined text
   };
 
-  // A byte order mark is left out, and the last line gets its end.
+  // The last line gets its end.
   void add(std::string name, std::string text);
 
   [[nodiscard]] const std::vector<File>& files() const { return files_; }

@@ -27,8 +27,9 @@ namespace tempo_admission::check {
 // One of Tempo's files that is in no object. The subject's file or `made` owns the text.
 struct LooseFile {
   policy::TextFormat format = policy::TextFormat::config;
-  std::string key = {};  // that findings name, as if a ConfigMap held it
-  std::string_view text = {};
+  std::string key = {};           // that findings name, as if a ConfigMap held it
+  std::string_view text = {};     // the bytes that Tempo gets
+  std::string_view decoded = {};  // set only if those bytes have a byte order mark
 };
 
 // Something in Helm values that has findings, and gives Tempo nothing to read.

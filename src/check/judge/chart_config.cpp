@@ -18,6 +18,7 @@
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -75,9 +76,7 @@ const TenantFile& chart_config_for_tempo_version(std::span<const TenantFile> fil
 
 // Returns true if the finding holds regardless of what templates and unknown values expand to.
 bool is_certain(const Diagnostic& diagnostic, const TenantFile& file, const LineIndex& text) {
-  const std::string_view line =
-      diagnostic.position.known() ? text.line(diagnostic.position.line) : "";
-  if (line.find("{{") != line.npos || line.find(operator_variable_start) != line.npos) return false;
+  if (is_on_unexpanded_line(diagnostic, text)) return false;
   if (file.is_of_operator && diagnostic.code == code::config_legacy_overrides.code) return false;
   if (diagnostic.code == code::configmap_plaintext_credential.code) return true;
   if (file.kind == TenantFile::Kind::config_part)
@@ -266,6 +265,12 @@ InputResult merge_version_results(std::vector<VersionResult> by_version) {
 bool is_in_user_written_text(const Diagnostic& diagnostic, const TenantFile& file) {
   return file.is_written ||
          (file.origin && diagnostic.position.known() && file.origin->in_file(diagnostic.position));
+}
+
+bool is_on_unexpanded_line(const Diagnostic& diagnostic, const LineIndex& text) {
+  const std::string_view line =
+      diagnostic.position.known() ? text.line(diagnostic.position.line) : "";
+  return line.find("{{") != line.npos || line.find(operator_variable_start) != line.npos;
 }
 
 Result<InputResult> check_generated_tempo_config(const policy::Policy& policy,

@@ -27,6 +27,7 @@ policy::Finding duplicate_tenant_finding(const tempo::Tenant& tenant, const std:
                              other_config_map + "' of this release: Tempo reads one of them",
                          "remove it from the one that Tempo does not mount", tenant.name)};
   finding.what.tenant_name = tenant.name;
+  finding.what.names_tenant = true;
   return finding;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
@@ -12,6 +13,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/setup.hpp"
 
 namespace tempo_admission::check {
@@ -73,7 +75,46 @@ bool matters_in_unused_values_file(const ReportedFinding& reported) {
          is_about_credential(reported) || problem.detail == Detail::ignored_opt_out;
 }
 
+bool is_outage(const ReportedFinding& reported) {
+  return reported.finding.what.is_outage();
+}
+
+bool stands_for_omitted_warnings(const ReportedFinding& reported) {
+  return reported.finding.omitted && reported.finding.omitted->warnings > 0;
+}
+
+// Lists `outage` in place of the last listed warning, which is then counted as omitted.
+void replace_last_listed_warning(const ReportedFinding& outage, CheckResult& capped) {
+  auto& findings = capped.findings;
+  const auto end_of_list = std::ranges::find_if(findings, stands_for_omitted_warnings);
+  if (end_of_list == findings.begin() || end_of_list == findings.end()) return;
+  const ReportedFinding displaced = std::exchange(*(end_of_list - 1), outage);
+  auto& counts = end_of_list->finding.omitted.value().by_code;
+  ++counts[{displaced.finding.what.code, Severity::warning}];
+  const auto count = counts.find({outage.finding.what.code, Severity::warning});
+  if (count != counts.end() && --count->second == 0) counts.erase(count);
+}
+
 }  // namespace
+
+bool may_misrate_outages(const CheckResult& result) {
+  const auto is_error = [](const ReportedFinding& reported) {
+    return reported.finding.what.severity == Severity::error;
+  };
+  return std::ranges::any_of(result.findings, stands_for_omitted_warnings) &&
+         std::ranges::none_of(result.findings, is_error);
+}
+
+void take_outages_from(const CheckResult& longer, CheckResult& capped) {
+  std::set<std::string> outages;
+  for (const ReportedFinding& reported : longer.findings)
+    if (is_outage(reported)) outages.insert(policy::identity_across_states(reported.finding.what));
+  for (ReportedFinding& reported : capped.findings)
+    if (!outages.contains(policy::identity_across_states(reported.finding.what)))
+      doubt_outage(reported.finding.what);
+  if (!outages.empty() && std::ranges::none_of(capped.findings, is_outage))
+    replace_last_listed_warning(*std::ranges::find_if(longer.findings, is_outage), capped);
+}
 
 void adjust_finding_impacts_to_context(CheckResult& result, const policy::Setup& setup,
                                        const policy::FindingCollector& collector) {

@@ -1,22 +1,28 @@
 #include "check/judge/input_checker.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <variant>
+#include <vector>
 #include "check/input/creation.hpp"
 #include "check/input/subject.hpp"
 #include "check/judge/chart_config.hpp"
 #include "check/judge/gaps.hpp"
 #include "check/judge/impacts.hpp"
+#include "check/judge/object_evaluator.hpp"
 #include "check/judge/offending_values.hpp"
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/unplaced_results.hpp"
 #include "check/judge/unread_retention.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -31,6 +37,9 @@ namespace tempo_admission::check {
 namespace {
 
 using policy::TextFormat;
+
+// The search for outages among the warnings that a report leaves out stops at this many findings.
+constexpr std::size_t max_findings_searched_for_outages = 10'000;
 
 // Fails if the user explicitly passed an overrides or declared-tenants file that no policy rule
 // covers. A file that a directory search found needs no rule: it is then only checked for whether
@@ -119,11 +128,23 @@ Diagnostic webhook_refusal_diagnostic(const CheckResult& actual_result,
                  "the webhook would refuse this: " + cause.message,
                  webhook_refusal_hint(actual_result, webhook_result, refusal), cause.path);
   problem.tenant_name = cause.tenant_name;
+  problem.names_tenant = cause.names_tenant;
+  problem.quoted_values = cause.quoted_values;
   problem.hint_paths = cause.hint_paths;
   // The file has a field from a newer Tempo, so the real Tempo may reject it too. The webhook may
   // then be right.
   if (has_field_from_later_tempo_version(actual_result)) problem.severity = Severity::warning;
   return problem;
+}
+
+// The webhook sees a generated file only after its templates have been filled in.
+void drop_findings_on_unexpanded_lines(const Subject& subject, CheckResult& result) {
+  const auto* file = std::get_if<LooseFile>(&subject.asked);
+  if (file == nullptr || subject.made.empty()) return;
+  const LineIndex lines(file->text);
+  std::erase_if(result.findings, [&lines](const ReportedFinding& reported) {
+    return is_on_unexpanded_line(reported.finding.what, lines);
+  });
 }
 
 // Returns the tempo.yaml of the input, or "" unless all of it is known.
@@ -134,10 +155,45 @@ std::string_view config_text_of(const InputResult& input_result) {
   return text != nullptr && text->is_whole ? text->bytes : std::string_view();
 }
 
+auto verdict_of(const CheckResult& result) {
+  std::set<std::string_view> codes;
+  for (const ReportedFinding& reported : result.findings) codes.insert(reported.finding.what.code);
+  return std::tuple(result.tempo_accepts, result.tempo_runs, result.loaded_by, std::move(codes));
+}
+
+// Tempo's verdict rests on the original bytes: for example, expanding variables cuts off a
+// tempo.yaml in UTF-16 at its first zero byte. Only the decoded text yields edits, so its result is
+// used if the verdict is the same.
+Result<InputResult> evaluate_loose_file(ObjectEvaluator& evaluator, const CheckInput& input,
+                                        const LooseFile& file) {
+  auto of_bytes = evaluator.evaluate_file(input, file.text, input.setup);
+  if (!of_bytes || file.decoded.empty()) return of_bytes;
+  auto of_text = evaluator.evaluate_file(input, file.decoded, input.setup);
+  if (of_text && verdict_of(of_text->result) == verdict_of(of_bytes->result)) return of_text;
+  return of_bytes;
+}
+
 }  // namespace
 
 Result<std::optional<InputResult>> InputChecker::judge(const CheckInput& input,
                                                        const InputGroup& group) {
+  auto outcome = collect_findings(input, group);
+  const bool has_default_cap = options_.tempo.max_findings == 0 && !options_.is_review();
+  if (!has_default_cap || !outcome || !*outcome || !may_misrate_outages((*outcome)->result))
+    return outcome;
+  // An outage decides the exit code, so the cap on a report's length must not hide one.
+  CheckOptions options = options_;
+  options.tempo.max_findings = max_findings_searched_for_outages;
+  auto longer = InputChecker(policy_, options, gateways_).collect_findings(input, group);
+  if (longer && *longer) {
+    take_outages_from((*longer)->result, (*outcome)->result);
+    (*outcome)->texts.merge((*longer)->texts);
+  }
+  return outcome;
+}
+
+Result<std::optional<InputResult>> InputChecker::collect_findings(const CheckInput& input,
+                                                                  const InputGroup& group) {
   const Subject& subject = *input.subject;
   auto outcome = apply_rules(input);
   if (!outcome) return outcome;
@@ -180,7 +236,7 @@ Result<InputResult> InputChecker::apply_rules(const CheckInput& input, const Loo
   const bool is_generated_config = is_config && !input.subject->made.empty();
   auto input_result = is_generated_config
                           ? check_generated_tempo_config(policy_, options_, input, evaluator_)
-                          : evaluator_.evaluate_file(input, file.text, input.setup);
+                          : evaluate_loose_file(evaluator_, input, file);
   if (!input_result)
     return failure("the webhook cannot process it: " + input_result.error().message);
   if (!input.subject->made.empty()) input_result->result.becomes = file.key;
@@ -213,6 +269,7 @@ void InputChecker::report_webhook_refusal(InputResult& input_result) {
   const Gaps gaps = options_.tempo.is_stored ? Gaps() : Gaps(input.setup.gaps);
   drop_findings_on_unknown_values(webhook_view, gaps);
   downgrade_uncertain_findings(webhook_view.result, gaps);
+  drop_findings_on_unexpanded_lines(*input.subject, webhook_view.result);
   // Report only the first refusal that is not suppressed.
   for (ReportedFinding& refusal : webhook_view.result.findings) {
     if (!policy::denies(refusal.finding)) continue;

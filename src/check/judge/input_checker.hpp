@@ -32,6 +32,8 @@ class InputChecker {
   [[nodiscard]] const RenderedObjects& stored() const { return stored_; }
 
  private:
+  [[nodiscard]] Result<std::optional<InputResult>> collect_findings(const CheckInput& input,
+                                                                    const InputGroup& group);
   [[nodiscard]] Result<std::optional<InputResult>> apply_rules(const CheckInput& input);
   [[nodiscard]] Result<InputResult> apply_rules(const CheckInput& input, const LooseFile& file);
   void report_webhook_refusal(InputResult& input_result);

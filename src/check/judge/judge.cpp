@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 #include "check/input/subject.hpp"
+#include "check/judge/deployed_inputs.hpp"
 #include "check/judge/duplicate_tenants.hpp"
 #include "check/judge/input_checker.hpp"
 #include "check/judge/open_gateways.hpp"
@@ -14,6 +15,7 @@
 #include "check/judge/unfinished_fixes.hpp"
 #include "check/judge/unplaced_results.hpp"
 #include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/options.hpp"
@@ -40,7 +42,12 @@ void add_failure(const SourceText& source, const Subject& subject, const Error& 
   if (std::ranges::count(failures, line) == 0) failures.push_back(std::move(line));
 }
 
-BatchResult judge_batch(const Batch& batch, InputChecker& judge, CheckRun& run) {
+void doubt_all_outages(CheckResult& result) {
+  for_each_finding(result, [](ReportedFinding& reported) { doubt_outage(reported.finding.what); });
+}
+
+BatchResult judge_batch(const Batch& batch, InputChecker& judge, const DeployedInputs& deployed,
+                        CheckRun& run) {
   BatchResult batch_result{.batch = &batch};
   const std::size_t failures_before = run.failures.size();
   for (const InputGroup& group : batch.groups) {
@@ -50,8 +57,9 @@ BatchResult judge_batch(const Batch& batch, InputChecker& judge, CheckRun& run) 
       auto input_result = judge.judge(input, group);
       if (!input_result)
         add_failure(*batch.source, *input.subject, input_result.error(), run.failures);
-      else if (*input_result)
-        group_result.input_results.push_back(**std::move(input_result));
+      if (!input_result || !*input_result) continue;
+      if (!deployed.is_certain(batch, group, input)) doubt_all_outages((*input_result)->result);
+      group_result.input_results.push_back(**std::move(input_result));
     }
   }
   const bool is_one_object = batch.kind == Batch::Kind::object || batch.kind == Batch::Kind::config;
@@ -99,13 +107,14 @@ ResultsBeforeSourceMapping judge(const policy::Policy& policy, const CheckOption
                                  const ResolvedInputs& resolved) {
   ResultsBeforeSourceMapping unplaced{.batch_results = {}, .run = resolved.initial_run};
   InputChecker checker(policy, options, GatewayIsolationChecker(policy, options, resolved));
+  const DeployedInputs deployed(options, resolved);
   for (const Batch& batch : resolved.batches)
-    unplaced.batch_results.push_back(judge_batch(batch, checker, unplaced.run));
+    unplaced.batch_results.push_back(judge_batch(batch, checker, deployed, unplaced.run));
 
   const policy::FindingCollector collector(policy.model(), options.now);
   report_leftover_fix_comments(unplaced.batch_results, collector);
   unplaced.run.endpoints = checker.stored().endpoints();
-  report_scrape_problems(policy, options, unplaced.batch_results);
+  report_scrape_problems(policy, options, unplaced);
   for (const DuplicateTenant& duplicate : find_duplicate_tenants(policy, resolved.batches))
     for (CheckResult* result : collect_results({&unplaced.batch_results[duplicate.batch], 1}))
       collector.add({duplicate.finding}, *result);

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <span>
@@ -29,18 +30,6 @@ using discovery::Link;
 using discovery::ServiceEndpoint;
 using Mismatch = std::optional<Diagnostic>;
 
-std::string describe_effect_of_wrong_address(AddressUse use) {
-  return use == AddressUse::query ? "every query fails" : "no trace arrives";
-}
-
-// Returns a finding about a client that certainly fails. It is an outage unless Tempo has no pods.
-Diagnostic failing_client_diagnostic(const FindingInfo& info, const ServiceEndpoint& endpoint,
-                                     std::string message, std::string hint) {
-  Diagnostic problem = diagnostic(info, {}, std::move(message), std::move(hint));
-  problem.impact = outage_if(endpoint.pods > 0);
-  return problem;
-}
-
 // Returns the Service port that forwards to Tempo's listener for `use`, or 0 if none is known.
 std::int64_t find_service_port(AddressUse use, const ServiceEndpoint& endpoint) {
   for (const auto& [port, target] : endpoint.targets)
@@ -61,15 +50,8 @@ bool is_wrong_port(std::int64_t port, AddressUse use, const ServiceEndpoint& end
   return endpoint.kind == ServiceEndpoint::Kind::cluster_ip || find_service_port(use, endpoint) > 0;
 }
 
-// Returns true if a port that the Service does not list may still reach a listener. That is
-// possible if one of its ports is an unresolved variable, or if it has no cluster IP, in which case
-// clients connect directly to the pod, with its sidecars and other receivers.
-bool may_unlisted_port_reach_pod(std::int64_t port, const ServiceEndpoint& endpoint) {
-  const bool has_unknown_port = endpoint.targets.contains(0);
-  return !endpoint.targets.contains(port) &&
-         (has_unknown_port || endpoint.kind >= ServiceEndpoint::Kind::headless);
-}
-
+// A finding about a client is never an outage, and says only what the client's file contains. The
+// file may not be deployed, and another layer of values or a service mesh may correct it.
 Mismatch check_client_port(const Link& link, const ServiceEndpoint& endpoint) {
   constexpr auto subjects = std::to_array({"queries", "OTLP over gRPC", "OTLP over HTTP"});
   const auto [use, port] = std::tie(link.reference.use, link.reference.port);
@@ -81,13 +63,10 @@ Mismatch check_client_port(const Link& link, const ServiceEndpoint& endpoint) {
            (use == AddressUse::otlp_grpc ? "grpc" : "http") + ".enabled: true in Tempo's values";
   if (const auto correct_port = find_service_port(use, endpoint))
     hint = "write port " + std::to_string(correct_port);
-  Diagnostic problem = failing_client_diagnostic(code::manifest_client_port, endpoint,
-                                                 in_quotes(endpoint.name) + " does not take " +
-                                                     subject + " on port " + std::to_string(port) +
-                                                     ": " + describe_effect_of_wrong_address(use),
-                                                 hint);
-  if (may_unlisted_port_reach_pod(port, endpoint)) doubt_outage(problem);
-  return problem;
+  return diagnostic(code::manifest_client_port, {},
+                    "this file names port " + std::to_string(port) + ", on which " +
+                        in_quotes(endpoint.name) + " does not take " + subject,
+                    hint);
 }
 
 // Reports a client that uses a Service name from the wrong chart (`tempo` instead of
@@ -100,8 +79,7 @@ Mismatch check_service_name_matches_chart(const Link& link, const ServiceEndpoin
     return {};
   return diagnostic(code::manifest_client_port, {},
                     "this release has no Service " + in_quotes(endpoint.name) +
-                        ", which is a name of Tempo's other chart: " +
-                        describe_effect_of_wrong_address(client.use),
+                        ", which is a name of Tempo's other chart",
                     "write " + endpoint.suggested_service);
 }
 
@@ -116,10 +94,9 @@ Mismatch check_client_sends_tenant_id(const Link& link, const ServiceEndpoint& e
                            ? "add jsonData: {httpHeaderName1: X-Scope-OrgID} and secureJsonData: "
                              "{httpHeaderValue1: TENANT} to the data source"
                            : "add headers: {X-Scope-OrgID: TENANT} to the exporter";
-  return failing_client_diagnostic(
-      code::manifest_client_without_tenant, endpoint,
-      "no tenant is sent to " + in_quotes(endpoint.name) +
-          ", which has multitenancy: " + describe_effect_of_wrong_address(client.use),
+  return diagnostic(
+      code::manifest_client_without_tenant, {},
+      "this file sets no tenant for " + in_quotes(endpoint.name) + ", which has multitenancy",
       endpoint.has_tokens ? "name the gateway instead, and log in with a declared token" : header);
 }
 
@@ -135,16 +112,14 @@ Mismatch check_tls(const Link& link, const ServiceEndpoint& endpoint) {
     return {};
   const bool is_grpc = client.use == AddressUse::otlp_grpc;
   if (has_tls->second)
-    return failing_client_diagnostic(
-        code::manifest_client_tls, endpoint,
-        in_quotes(endpoint.name) + " takes only TLS, and the exporter uses none: " +
-            describe_effect_of_wrong_address(client.use),
-        std::string(is_grpc ? "remove insecure: true" : "write https://") +
-            ", and name the certificate's authority in tls.ca_file");
-  return failing_client_diagnostic(
-      code::manifest_client_tls, endpoint,
-      "the exporter starts TLS, and " + in_quotes(endpoint.name) +
-          " has none: " + describe_effect_of_wrong_address(client.use),
+    return diagnostic(code::manifest_client_tls, {},
+                      "the exporter in this file uses no TLS, and " + in_quotes(endpoint.name) +
+                          " takes only TLS",
+                      std::string(is_grpc ? "remove insecure: true" : "write https://") +
+                          ", and name the certificate's authority in tls.ca_file");
+  return diagnostic(
+      code::manifest_client_tls, {},
+      "the exporter in this file starts TLS, and " + in_quotes(endpoint.name) + " has none",
       is_grpc ? "give the exporter only tls: {insecure: true}, and no https://" : "write http://");
 }
 
@@ -201,12 +176,37 @@ Mismatch check_memberlist_cluster_label(const Link& link, const ServiceEndpoint&
                     "out cluster_label_verification_disabled: true");
 }
 
-// Returns the key by which the findings about one address are deduplicated. That is normally the
-// code. For a remote write it is the message, because one code covers two problems: a disabled
-// receiver and a wrong path.
+// Returns the key by which the findings about one address are merged. The wording is part of it,
+// because the right port or Service may differ between installations. A ring is reported once,
+// whichever other ring its message names.
 std::string deduplication_key(const Diagnostic& diagnostic) {
-  return diagnostic.code == code::manifest_remote_write.code ? diagnostic.message
-                                                             : std::string(diagnostic.code);
+  if (diagnostic.code == code::manifest_unlabelled_ring.code) return diagnostic.code;
+  return diagnostic.message + '\n' + diagnostic.hint;
+}
+
+// The findings about one address.
+struct AddressFindings {
+  Place place;
+  std::vector<ReportedFinding> findings = {};
+};
+
+// Adds a mismatch of the link to `findings`. If it is already there, because overlays share the
+// file, only the link's installations are added to it.
+void add_mismatch(Diagnostic mismatch, const Link& link, Position position,
+                  std::vector<ReportedFinding>& findings) {
+  auto reported = std::ranges::find(findings, deduplication_key(mismatch), [](const auto& known) {
+    return deduplication_key(known.finding.what);
+  });
+  if (reported == findings.end()) {
+    mismatch.position = position;
+    mismatch.offending_value =
+        link.reference.name + ':' + std::to_string(link.reference.port) + link.reference.path;
+    reported = findings.insert(
+        reported,
+        {.finding = {"check", policy::Mode::warn, {}, std::move(mismatch)}, .in_file = position});
+  }
+  for (const ServiceEndpoint& endpoint : link.endpoints)
+    add_once(reported->installations, endpoint.place.text());
 }
 
 }  // namespace
@@ -241,22 +241,20 @@ CheckResult make_empty_file_result(const Place& place, const std::string& namesp
 
 void report_network_link_problems(std::span<const Link> links, const std::string& namespace_name,
                                   const policy::FindingCollector& collector, CheckReport& report) {
-  // Several overlays can share a base file, and so repeat its links.
-  std::set<std::tuple<std::string, Position, std::string>> seen;
+  std::vector<AddressFindings> addresses;
+  std::map<std::pair<std::string, Position>, std::size_t> indexes;  // into `addresses`
   for (const Link& link : links) {
-    const auto& [file, line, unused] = link.reference.place;
-    const Position position{line, std::max(link.reference.column, 1U)};
-    CheckResult result = make_empty_file_result(link.reference.place, namespace_name);
-    for (Diagnostic& diagnostic : find_link_mismatches(link)) {
-      if (!seen.emplace(file, position, deduplication_key(diagnostic)).second) continue;
-      diagnostic.position = position;
-      diagnostic.offending_value =
-          link.reference.name + ':' + std::to_string(link.reference.port) + link.reference.path;
-      collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(diagnostic)},
-                     .in_file = position,
-                     .installations = {link.endpoints.front().place.text()}},
-                    result);
+    const Place& place = link.reference.place;
+    const Position position{place.line, std::max(link.reference.column, 1U)};
+    for (Diagnostic& mismatch : find_link_mismatches(link)) {
+      const auto [index, is_new] = indexes.try_emplace({place.file, position}, addresses.size());
+      if (is_new) addresses.push_back({place});
+      add_mismatch(std::move(mismatch), link, position, addresses[index->second].findings);
     }
+  }
+  for (AddressFindings& address : addresses) {
+    CheckResult result = make_empty_file_result(address.place, namespace_name);
+    for (ReportedFinding& reported : address.findings) collector.add(std::move(reported), result);
     if (result.findings.empty() && result.suppressed.empty()) continue;
     report.results.push_back(std::move(result));
   }

@@ -21,9 +21,10 @@ namespace tempo_admission::check {
 [[nodiscard]] CheckResult make_empty_file_result(const Place& place,
                                                  const std::string& namespace_name);
 
-// Checks the links, and adds a result for each location with a finding. The findings have no
-// excerpt and do not quote the address, because it may contain credentials. `namespace_name` is the
-// namespace given to the results.
+// Checks the links, and adds a result for each location with a finding. A finding that several
+// installations have is added once, and lists them all. The findings have no excerpt and do not
+// quote the address, because it may contain credentials. `namespace_name` is the namespace given to
+// the results.
 void report_network_link_problems(std::span<const discovery::Link> links,
                                   const std::string& namespace_name,
                                   const policy::FindingCollector& collector, CheckReport& report);

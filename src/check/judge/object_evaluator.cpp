@@ -94,7 +94,7 @@ policy::Finding* find_missing_annotation_finding(CheckResult& result,
                                                  const std::string& annotation) {
   if (annotation.empty()) return nullptr;
   for (ReportedFinding& reported : result.findings)
-    if (reported.finding.missing == annotation) return &reported.finding;
+    if (reported.finding.annotation.missing == annotation) return &reported.finding;
   return nullptr;
 }
 
@@ -111,9 +111,10 @@ std::vector<policy::Finding> deduplicate_missing_annotation_findings(
   std::vector<policy::Finding> remaining;
   remaining.reserve(later.size());
   for (policy::Finding& finding : later) {
-    policy::Finding* const earlier = find_missing_annotation_finding(result, finding.missing);
+    policy::Finding* const earlier =
+        find_missing_annotation_finding(result, finding.annotation.missing);
     const bool would_be_added =
-        was_denied && !finding.missing.empty() && finding.mode == policy::Mode::enforce;
+        was_denied && !finding.annotation.missing.empty() && finding.mode == policy::Mode::enforce;
     if (earlier == nullptr && !would_be_added)
       remaining.push_back(std::move(finding));
     else if (earlier != nullptr && is_error(finding) && !is_error(*earlier))

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <deque>
 #include <iterator>
 #include <map>
@@ -117,7 +118,7 @@ Diagnostic duplicate_scrape_diagnostic(const ScrapeTarget& preferred, const Scra
 std::optional<Diagnostic> check_scrape_target(const ScrapeTarget& target,
                                               const ServedMetrics& served) {
   if (!served.port) return std::nullopt;
-  const bool has_port = target.port == *served.port;
+  const bool has_port = !served.is_wrong_port(target.port);
   if (has_port && (target.has_tls || served.has_tls != true)) return std::nullopt;
   const std::string key = has_port ? "scheme" : "port";
   const std::string wrong = has_port ? "http" : std::to_string(target.port);
@@ -133,6 +134,26 @@ std::optional<Diagnostic> check_scrape_target(const ScrapeTarget& target,
                     target.is_by_monitor() ? "have " + holder + " scrape the " + key + ' ' + right
                                            : "set the annotation prometheus.io/" + key + ": \"" +
                                                  right + "\" on " + holder);
+}
+
+// The hint for a Service that the rules leave out takes the port to scrape from the Service alone.
+// This replaces that hint if Tempo does not listen on such a port.
+void correct_port_in_notice(const kube::Object& service, const ServedMetrics& served,
+                            std::span<UnselectedService> notices) {
+  const auto is_usual = [](std::int64_t number) { return number == 3100 || number == 3200; };
+  const auto is_usual_but_closed = [&](const kube::ServicePort& port) {
+    const std::int64_t number = port.target_port.value_or(0);
+    const std::int64_t target = number != 0 ? number : port.port;
+    return (is_usual(port.port) || is_usual(target)) && served.is_wrong_port(target);
+  };
+  if (!served.port || std::ranges::none_of(service.service_ports(), is_usual_but_closed)) return;
+  for (UnselectedService& notice : notices)
+    if (!notice.hint.empty() && notice.name == service.name() &&
+        notice.namespace_name == service.namespace_name())
+      notice.hint =
+          "if its pods are scraped already, set prometheus.io/scrape=false; otherwise set "
+          "prometheus.io/scrape=true and prometheus.io/port=" +
+          std::to_string(*served.port) + ", on which Tempo listens";
 }
 
 // The scrape targets of one workload's pods, or of one Service whose pods are unknown.
@@ -169,8 +190,9 @@ class ServiceOrMonitorIndex {
 // The constructor's arguments and the added results must outlive the checker.
 class ScrapeChecker {
  public:
-  ScrapeChecker(const policy::Policy& policy, const CheckOptions& options)
-      : policy_(policy), options_(options) {}
+  ScrapeChecker(const policy::Policy& policy, const CheckOptions& options,
+                std::span<UnselectedService> unselected)
+      : policy_(policy), options_(options), unselected_(unselected) {}
 
   // Adds a Service, monitor or workload. If several documents have the same kind and name, only the
   // first counts, because the others are patches or variants of it.
@@ -213,7 +235,7 @@ class ScrapeChecker {
     std::vector<ScrapedPods> pod_groups;
     for (const ScrapeObject* object : objects)
       if (const auto served =
-              object->is_workload() ? metrics_served_by(*object, options_) : std::nullopt)
+              object->is_workload() ? containers_.metrics_served_by(*object) : std::nullopt)
         pod_groups.push_back(collect_workload_targets(*object, *served));
     for (const ScrapeObject* object : objects) {
       if (object->is_workload() || workload_counts_.contains(object)) continue;
@@ -232,6 +254,7 @@ class ScrapeChecker {
     for (const ScrapeObject* service : services_.find_possible_selectors_of(workload)) {
       if (!selects_pods(*service, workload)) continue;
       ++workload_counts_[service];
+      correct_port_in_notice(service->object, served, unselected_);
       std::ranges::move(scrape_targets_via_service(*service, &workload,
                                                    monitors_.find_possible_selectors_of(*service)),
                         std::back_inserter(targets));
@@ -306,6 +329,8 @@ class ScrapeChecker {
 
   const policy::Policy& policy_;
   const CheckOptions& options_;
+  TempoContainers containers_{options_};
+  std::span<UnselectedService> unselected_;
   std::deque<kube::JsonReader> readers_;  // own the JSON that objects_ points into
   std::deque<ScrapeObject> objects_;
   std::set<std::tuple<std::string, std::string, std::string>> names_;
@@ -322,10 +347,10 @@ class ScrapeChecker {
 }  // namespace
 
 void report_scrape_problems(const policy::Policy& policy, const CheckOptions& options,
-                            std::span<BatchResult> batch_results) {
+                            ResultsBeforeSourceMapping& results) {
   if (options.is_review()) return;
-  ScrapeChecker checker(policy, options);
-  for (BatchResult& batch_result : batch_results)
+  ScrapeChecker checker(policy, options, results.run.report.unselected);
+  for (BatchResult& batch_result : results.batch_results)
     if (batch_result.batch->kind == Batch::Kind::object && !batch_result.group_results.empty())
       checker.add(batch_result.group_results.front());
   checker.check();

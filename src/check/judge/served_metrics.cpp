@@ -3,6 +3,7 @@
 #include <charconv>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -28,22 +29,27 @@ std::optional<bool> has_certificate(const tempo::EffectiveConfig& config) {
 }
 
 ServedMetrics metrics_served_by_container(const discovery::Installation& tempo,
-                                          const discovery::WorkloadContainer& reader) {
+                                          const discovery::WorkloadContainer& reader,
+                                          const CheckOptions& options) {
   ServedMetrics served;
   if (tempo.config.empty() || !tempo.exposed.is_known) return served;
   tempo::ConfigSettings settings;
   settings.expand_env = true;
   const auto release = tempo::parse_version(reader.tag);
-  if (release) settings.version = release->version;
+  if (release)
+    settings.version = release->version;
+  else if (options.tempo.version)
+    settings.version = options.tempo.version->version;
   const tempo::ConfigContents contents = tempo::config_contents(tempo.config, settings);
   if (contents.fields.empty()) return served;
   const tempo::EffectiveConfig config(
       {.version = settings.version, .layers = {make_config_layer(contents)}});
 
   const tempo::Setting port = config.value("server.http_listen_port");
-  std::int64_t number =
-      port.is_known() && (release || port.origin == tempo::Setting::Origin::file) ? port.number : 0;
+  std::int64_t number = port.is_known() ? port.number : 0;
+  served.may_have_old_default = !release && port.origin != tempo::Setting::Origin::file;
   if (reader.process.may_set("server.http-listen-port")) {
+    served.may_have_old_default = false;
     const std::string_view flag = reader.process.value_of("server.http-listen-port");
     number = 0;
     std::from_chars(flag.data(), flag.data() + flag.size(), number);
@@ -60,6 +66,11 @@ ServedMetrics metrics_served_by_container(const discovery::Installation& tempo,
 
 }  // namespace
 
+bool ServedMetrics::is_wrong_port(std::int64_t number) const {
+  constexpr std::int64_t old_default = 80;
+  return port && number != *port && !(may_have_old_default && number == old_default);
+}
+
 // In a pod with a sidecar, any port could be the sidecar's, because ports need not be declared.
 // Only Tempo's configured port and its defaults then count. Linkerd's proxy is recognized by its
 // port, because it is injected and does not appear in the pod template.
@@ -71,20 +82,29 @@ bool ServedMetrics::is_intended_target_of(const ScrapeTarget& target) const {
   return !has_sidecar || target.port == port || target.port == 3100 || target.port == 3200;
 }
 
-std::optional<ServedMetrics> metrics_served_by(const ScrapeObject& workload,
-                                               const CheckOptions& options) {
-  const std::string name = workload.kind + ' ' + in_quotes(workload.object.name());
-  std::optional<ServedMetrics> served;
+TempoContainers::TempoContainers(const CheckOptions& options) : options_(options) {
   for (const discovery::Installation* tempo : options.installations)
     for (const discovery::WorkloadContainer& reader : tempo->readers) {
-      const std::string& namespace_name = reader.place.namespace_name;
-      const bool is_elsewhere = !tempo->build && !namespace_name.empty() &&
-                                namespace_name != workload.object.namespace_name();
-      if (reader.process.name != name || is_elsewhere) continue;
+      const auto namespace_name =
+          tempo->build ? std::string_view() : std::string_view(reader.place.namespace_name);
+      containers_[{reader.process.name, namespace_name}].emplace_back(tempo, &reader);
+    }
+}
+
+std::optional<ServedMetrics> TempoContainers::metrics_served_by(
+    const ScrapeObject& workload) const {
+  const std::string name = workload.kind + ' ' + in_quotes(workload.object.name());
+  std::optional<ServedMetrics> served;
+  for (const auto namespace_name :
+       std::set<std::string_view>{"", workload.object.namespace_name()}) {
+    const auto found = containers_.find({name, namespace_name});
+    if (found == containers_.end()) continue;
+    for (const auto& [tempo, reader] : found->second) {
       // Overlays may give one workload several configurations. If they differ, nothing is known.
-      const ServedMetrics candidate = metrics_served_by_container(*tempo, reader);
+      const ServedMetrics candidate = metrics_served_by_container(*tempo, *reader, options_);
       served = !served || served == candidate ? candidate : ServedMetrics();
     }
+  }
   if (served) served->has_sidecar = workload.pod().json()["spec"]["containers"].size_hint() > 1;
   return served;
 }

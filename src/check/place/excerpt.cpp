@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <vector>
 
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/utf8.hpp"
@@ -41,14 +42,9 @@ bool is_public(std::string_view value) {
          is_declaration_keyword(value) || is_reference_without_value(value);
 }
 
-// The field has decided whether the message repeats the value.
-bool is_repeated(std::string_view value, std::string_view message) {
-  return message.find("'" + std::string(value) + "'") != std::string_view::npos;
-}
-
 // The line without the values that the message does not repeat either. The columns of what is left
 // stay the same.
-std::string without_values(std::string_view line, std::string_view message) {
+std::string without_values(std::string_view line, const std::vector<std::string>& quoted_values) {
   std::string shown;
   std::size_t copied = 0;
   LineReader reader(line);
@@ -59,7 +55,7 @@ std::string without_values(std::string_view line, std::string_view message) {
     const bool is_directory = line.substr(0, token.begin + 1).ends_with("path: /") &&
                               text.find_first_not_of("abcdefghijklmnopqrstuvwxyz/-_.") == text.npos;
     const bool is_shown = token.is_key || is_mark(text) || is_directory || is_public(value) ||
-                          is_repeated(value, message);
+                          is_one_of(value, quoted_values);
     if (is_shown && !token.is_continued) continue;
     shown += line.substr(copied, token.begin - copied);
     copied = token.end;
@@ -101,7 +97,7 @@ Excerpt Excerpts::of(std::uint32_t line, const policy::Finding& finding) {
         may_show_ && text_.size() > long_line ? Excerpt(without_values(text_, {})) : Excerpt();
   }
   if (!may_show_ || text_.size() > long_line) return shared_;
-  return Excerpt(without_values(text_, finding.what.message));
+  return Excerpt(without_values(text_, finding.what.quoted_values));
 }
 
 }  // namespace tempo_admission::check

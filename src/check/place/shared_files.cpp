@@ -18,6 +18,7 @@
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/disclosure.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::check {
@@ -113,7 +114,7 @@ std::vector<CheckResult> merge_group_results(std::vector<SourceMappedGroup> grou
     installations.insert(placed.group->installations.begin(), placed.group->installations.end());
   std::vector<CheckResult> results;
   using FindingKey =
-      std::tuple<std::string, Position, std::string, std::string, std::string, Severity>;
+      std::tuple<std::string, Position, std::string, std::string, std::string, Severity, bool>;
   // The values are the indexes of the result and of the finding.
   std::map<FindingKey, std::pair<std::size_t, std::size_t>> seen;
   for (SourceMappedGroup& placed : groups) {
@@ -124,7 +125,8 @@ std::vector<CheckResult> merge_group_results(std::vector<SourceMappedGroup> grou
         const Diagnostic& diagnostic = reported.finding.what;
         const auto [entry, is_new] = seen.try_emplace(
             {file_of(result, reported), reported.place().value_or(Position{result.line, 0}),
-             reported.finding.key, diagnostic.path, diagnostic.message, diagnostic.severity},
+             reported.finding.key, diagnostic.path, diagnostic.message, diagnostic.severity,
+             diagnostic.is_outage()},
             results.size() - 1, result.findings.size());
         if (is_new)
           result.findings.push_back(std::move(reported));
@@ -169,7 +171,7 @@ CheckResult merge_into_one_result(std::vector<SourceMappedGroup> groups) {
 void hide_secret_values(CheckResult& result) {
   result.kind = "Secret";
   const auto hide = [](ReportedFinding& reported) {
-    policy::forget_values(reported.finding.what);
+    reported.finding = policy::hidden_for_secret(reported.finding);
     reported.excerpt = {};
     reported.edits_in_file.clear();
   };

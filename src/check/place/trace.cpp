@@ -22,6 +22,7 @@
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/disclosure.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -193,7 +194,7 @@ void map_findings_to_sources(const RenderedFiles& rendered_files, const discover
       const auto output = rendered_files.rendered.find(file_of(result, *reported));
       if (output == rendered_files.rendered.end()) continue;
       if (output->second.render.has_secrets) {
-        policy::forget_values(reported->finding.what);
+        reported->finding = policy::hidden_for_secret(reported->finding);
         reported->excerpt = {};
       }
       locators.try_emplace(&output->second, output->second, read)

@@ -15,8 +15,6 @@
 #include "check/resolve/values.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
-#include "tempo_admission/base/utf16.hpp"
-#include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -102,7 +100,7 @@ class Resolver {
   }
 
   const SourceText& store_source(NamedText text) {
-    return resolved_.sources.emplace_back(std::move(text.file), std::move(text.text));
+    return resolved_.sources.emplace_back(std::move(text));
   }
 
   void add_manifest_file(const SourceText& source) {
@@ -113,18 +111,18 @@ class Resolver {
     // A file without objects gets only a note, not a finding, because other files may have objects.
     if (subjects->empty()) run_.notes.push_back(source.file + ": has no Kubernetes object");
     for (Subject& subject : *subjects) add_batch(Batch::Kind::object, source, std::move(subject));
-    if (mentions_operator(has_utf16_mark(source.text) ? as_utf8(source.text).value_or("")
-                                                      : source.text))
+    if (mentions_operator(source.text))
       resolve_operator_resources(policy_, options_, {source.file, source.text}, resolved_);
   }
 
   void add_loose_file(TextFormat format, const SourceText& source) {
-    const LooseFile file = make_loose_file(policy_, format, source.text);
+    LooseFile file = make_loose_file(policy_, format, source.text);
+    if (!source.original.empty()) file.decoded = std::exchange(file.text, source.original);
     ++run_.report.files;
     const bool is_config = format == TextFormat::config;
     // An oversized file gets only a note, not a finding, because it may be deployed without a
     // ConfigMap.
-    if (!is_config && refuse_size(source.text.size(), {}))
+    if (!is_config && refuse_size(file.text.size(), {}))
       run_.notes.push_back(source.file + ": larger than 1 MiB; a ConfigMap holds it only gzipped");
     Subject subject{.asked = file,
                     .written = Written::file,

@@ -17,7 +17,6 @@
 #include "check/resolve/mounted_limits.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/gap.hpp"
-#include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -29,6 +28,7 @@
 #include "tempo_admission/discovery/survey.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/operator_files.hpp"
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
@@ -67,7 +67,7 @@ bool tempo_field_accepts(std::string_view path, yaml::NodeKind kind, std::string
 
 JoinedFiles join_files(const std::vector<NamedText>& texts) {
   JoinedFiles files;
-  for (const auto& [name, text] : texts) files.add(name, as_utf8(text).value_or(text));
+  for (const NamedText& values : texts) files.add(values.file, values.text);
   return files;
 }
 
@@ -152,8 +152,11 @@ class ValuesResolver {
   [[nodiscard]] helm::Settings build_helm_settings(const Installation& installation,
                                                    const yaml::Value& values) const;
   [[nodiscard]] helm::OperatorContext build_operator_context(const yaml::Value& resource) const;
+  [[nodiscard]] std::vector<Gap> find_patch_gaps(const yaml::Value& resource) const;
   void render_release_from_values(const Installation& installation, bool shares_files,
                                   std::vector<RenderedRelease>& rendered_releases);
+  void handle_unpinned_chart(const Installation& installation, helm::ChartVersion& chart,
+                             std::vector<Gap>& gaps);
   void report_unchecked_service_annotations(const yaml::Value& values);
   void add_release(RenderedRelease release);
   void add_input_group_per_image(const InputGroup& base_group, const helm::TenantFiles& generated);
@@ -234,6 +237,7 @@ void ValuesResolver::render_release_from_values(const Installation& installation
   std::ranges::copy(merged.gaps, std::back_inserter(group.gaps));
   if (!merged.is_enabled && group.gaps.empty()) return;
   helm::ReleaseValues& values = parsed_.merged.emplace_back(std::move(merged.values));
+  handle_unpinned_chart(installation, values.release.chart, group.gaps);
   // A values file that no release refers to may be only one of several that Helm merges.
   const bool may_be_a_layer = options_.is_search && installation.tool == discovery::Tool::values;
   const auto is_about_file = [](const Gap& gap) { return gap.kind == GapKind::file; };
@@ -257,6 +261,26 @@ void ValuesResolver::render_release_from_values(const Installation& installation
   if (!installation.is_rendered && !generated.configs.empty())
     report_unchecked_service_annotations(values.merged);
   rendered_releases.push_back({std::move(group), &generated});
+}
+
+// Records a release whose chart has no version, unless Helm has rendered it or --chart names the
+// version. If the newest release is to be assumed, selects it and says so in a gap.
+void ValuesResolver::handle_unpinned_chart(const Installation& installation,
+                                           helm::ChartVersion& chart, std::vector<Gap>& gaps) {
+  const bool is_named_by_user = helm::label_of(options_.chart) &&
+                                helm::base_name(options_.chart.name) == helm::base_name(chart.name);
+  if (installation.is_rendered || is_named_by_user ||
+      !helm::is_unpinned_in_current_repository(chart))
+    return;
+  run_.unpinned_releases.insert(installation.place.text());
+  if (!options_.assumes_newest_charts) return;
+  chart.version = "*";
+  const std::string label = helm::label_of(chart).value_or("");
+  gaps.push_back({.place = installation.place,
+                  .reason = "the chart has no version, so the newest release is assumed, " +
+                            label.substr(0, label.find(helm::or_later)) +
+                            " or later; pin the version that 'helm list' shows",
+                  .kind = helm::chosen_release(chart) ? GapKind::file : GapKind::values});
 }
 
 void ValuesResolver::report_unchecked_service_annotations(const yaml::Value& values) {
@@ -321,11 +345,27 @@ helm::OperatorContext ValuesResolver::build_operator_context(const yaml::Value& 
   return context;
 }
 
+// A resource is checked once for all overlays. Its contents are in doubt only if each overlay has a
+// patch that may change them.
+std::vector<Gap> ValuesResolver::find_patch_gaps(const yaml::Value& resource) const {
+  const std::string place = parsed_.documents.place(resource).text();
+  std::vector<Gap> gaps;
+  for (const Installation* installation : options_.installations) {
+    if (installation->place.text() != place) continue;
+    const auto patch = std::ranges::find(installation->gaps, GapKind::patch, &Gap::kind);
+    if (patch == installation->gaps.end()) return {};
+    gaps.push_back(*patch);
+  }
+  return gaps;
+}
+
 void ValuesResolver::add_operator_resources() {
   for (const yaml::Value* resource : find_operator_resources()) {
     add_input_group_per_image(
-        {}, parsed_.generated.emplace_back(helm::operator_files(
-                *resource, parsed_.documents.texts(), build_operator_context(*resource))));
+        {.gaps = find_patch_gaps(*resource),
+         .resource_name = helm::text_at(*resource, "metadata.name")},
+        parsed_.generated.emplace_back(helm::operator_files(*resource, parsed_.documents.texts(),
+                                                            build_operator_context(*resource))));
     empty_input_note_.clear();
   }
 }

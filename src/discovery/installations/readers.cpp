@@ -82,7 +82,7 @@ class ServicePorts {
                     [this](const Service& service, const DeploymentScope& scope) {
                       if (service.selector.empty()) return;
                       services_[&scope].add(service.name, service.origin.place, service);
-                      names_by_label_[{&scope, *service.selector.begin()}].insert(service.name);
+                      add_under_least_used_label(service, scope);
                     });
     scopes.for_each(&Declarations::containers, [this](const Container& container,
                                                       const DeploymentScope& scope) {
@@ -108,7 +108,7 @@ class ServicePorts {
     return endpoints;
   }
 
-  // Returns the names of the Services whose first selector label matches a label of the container.
+  // Returns the names of the Services that are indexed under a label of the container.
   [[nodiscard]] std::set<std::string> candidate_service_names(const Container& container,
                                                               const DeploymentScope& scope) const {
     std::set<std::string> names;
@@ -155,8 +155,17 @@ class ServicePorts {
   }
 
  private:
+  // A label that all selectors share would make every Service a candidate for every container.
+  void add_under_least_used_label(const Service& service, const DeploymentScope& scope) {
+    const auto uses = [&](const std::string& label) {
+      return names_by_label_[{&scope, label}].size();
+    };
+    names_by_label_[{&scope, *std::ranges::min_element(service.selector, {}, uses)}].insert(
+        service.name);
+  }
+
   std::map<const DeploymentScope*, ClosestFileIndex<const Service>> services_;
-  // Service names, by scope and by the first label of the selector.
+  // Service names, by scope and by one label of the selector.
   std::map<std::pair<const DeploymentScope*, std::string>, std::set<std::string>> names_by_label_;
   ClosestFileIndex<const Container> unbuilt_containers_;
 };

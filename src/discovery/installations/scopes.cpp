@@ -35,8 +35,10 @@ DeploymentScopes::DeploymentScopes(Repository& repository) {
   Builds builds = run_kustomize(repository);
   for (Build& build : builds.results) {
     const Declarations& declared = owned_declarations_.emplace_back(std::move(build.declared));
-    scopes_.push_back(
-        {.root = build.root, .declared = {&declared}, .files = std::move(build.files)});
+    scopes_.push_back({.root = build.root,
+                       .declared = {&declared},
+                       .files = std::move(build.files),
+                       .client_files = std::move(build.client_files)});
   }
   built_ = std::move(builds.used_files);
   incomplete_build_gaps_ = std::move(builds.incomplete_kustomize_builds);

@@ -12,6 +12,7 @@
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 
 namespace tempo_admission::discovery {
 
@@ -20,6 +21,8 @@ struct DeploymentScope {
   std::optional<Place> root = {};  // the outermost kustomization
   std::vector<const Declarations*> declared = {};
   std::set<std::string> files = {};  // the files that define a build's objects
+  // The files with addresses that the build deploys, and what its patches change in each.
+  std::map<std::string, ClientChanges> client_files = {};
 };
 
 class DeploymentScopes {

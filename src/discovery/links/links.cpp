@@ -1,7 +1,6 @@
 // Determines which installations an address points to, and which memberlist rings may merge.
 #include "tempo_admission/discovery/links.hpp"
 
-#include <algorithm>
 #include <cstddef>
 #include <iterator>
 #include <map>
@@ -16,6 +15,7 @@
 #include <vector>
 #include "discovery/installations/draft.hpp"
 #include "discovery/installations/scopes.hpp"
+#include "discovery/links/client_builds.hpp"
 #include "discovery/links/clusters.hpp"
 #include "discovery/links/write_targets.hpp"
 #include "discovery/text/file_names.hpp"
@@ -85,8 +85,9 @@ class AddressResolver {
         endpoints_.emplace(endpoint.name + ' ' + endpoint.place.file, &endpoint);
   }
 
-  // Links the address to the nearest matching endpoints. An address in a file that Compose mounts
-  // can reach only the services of that Compose project.
+  // Links the address to the Tempo of each kustomize build that deploys it, or else to the nearest
+  // matching endpoints. An address in a file that Compose mounts can reach only the services of
+  // that Compose project.
   void add(const AddressReference& reference) {
     const std::string& file = reference.place.file;
     const auto projects =
@@ -96,18 +97,9 @@ class AddressResolver {
           file, MemberlistRing{.reference = reference, .name = format_location(reference.place)});
     has_ring_flag_ |= reference.use == AddressUse::ring_flag;
     if (reference.use >= AddressUse::ring) return;
-    std::map<std::tuple<bool, std::size_t, bool, bool>, std::vector<ServiceEndpoint>> by_closeness;
-    for (const auto& [key, endpoint] :
-         entries_adjacent_to_key(endpoints_, reference.name + ' ' + file)) {
-      const std::string& endpoint_file = endpoint->place.file;
-      if (projects.empty() ? refers_to_service(reference, *endpoint) &&
-                                 !are_in_separate_clusters(file, endpoint_file)
-                           : refers_to_compose_service(reference, *endpoint, projects))
-        by_closeness[{endpoint->suggested_service.empty(), path_closeness(endpoint_file, file),
-                      endpoint_file == file, endpoint->is_known}]
-            .push_back(*endpoint);
-    }
-    if (!by_closeness.empty()) links_.push_back({reference, by_closeness.rbegin()->second});
+    Link nearest{reference, find_nearest_endpoints(reference, projects)};
+    if (projects.empty() && add_link_for_each_build(nearest)) return;
+    if (!nearest.endpoints.empty()) links_.push_back(std::move(nearest));
   }
 
   // Adds a link for each Tempo memberlist ring that may accidentally merge with another ring, and
@@ -134,6 +126,58 @@ class AddressResolver {
     std::string name;                 // the ring's location, for messages
     std::optional<Place> tempo = {};  // nullopt for a ring of Loki or Mimir
   };
+
+  [[nodiscard]] std::vector<ServiceEndpoint> find_nearest_endpoints(
+      const AddressReference& reference, const std::set<std::string>& projects) const {
+    const std::string& file = reference.place.file;
+    std::map<std::tuple<bool, std::size_t, bool, bool>, std::vector<ServiceEndpoint>> by_closeness;
+    for (const auto& [key, endpoint] :
+         entries_adjacent_to_key(endpoints_, reference.name + ' ' + file)) {
+      const std::string& endpoint_file = endpoint->place.file;
+      if (projects.empty() ? refers_to_service(reference, *endpoint) &&
+                                 !are_in_separate_clusters(file, endpoint_file)
+                           : refers_to_compose_service(reference, *endpoint, projects))
+        by_closeness[{endpoint->suggested_service.empty(), path_closeness(endpoint_file, file),
+                      endpoint_file == file, endpoint->is_known}]
+            .push_back(*endpoint);
+    }
+    if (by_closeness.empty()) return {};
+    return std::move(by_closeness.rbegin()->second);
+  }
+
+  // Returns the endpoints of the build's installations that the address names. A Service that does
+  // not exist counts only if the nearest match does not exist either.
+  [[nodiscard]] std::vector<ServiceEndpoint> find_endpoints_in_build(
+      const Link& nearest, const ClientBuild& build) const {
+    const bool exists =
+        !nearest.endpoints.empty() && nearest.endpoints[0].suggested_service.empty();
+    std::vector<ServiceEndpoint> endpoints;
+    for (const Place& place : build.installations) {
+      const auto [first, last] = endpoints_.equal_range(nearest.reference.name + ' ' + place.file);
+      for (const auto& [key, endpoint] : std::ranges::subrange(first, last))
+        if (endpoint->place.line == place.line && refers_to_service(nearest.reference, *endpoint) &&
+            (!exists || endpoint->suggested_service.empty()))
+          endpoints.push_back(*endpoint);
+    }
+    return endpoints;
+  }
+
+  // Links the address to the Tempo in each build that deploys its file, leaving out the settings
+  // that the build's overlays change. Returns false if no build has a Tempo with that address.
+  bool add_link_for_each_build(const Link& nearest) {
+    const auto builds = external_references_.builds.find(nearest.reference.place.file);
+    if (builds == external_references_.builds.end()) return false;
+    bool is_resolved = false;
+    for (const ClientBuild& build : builds->second) {
+      Link link{nearest.reference, find_endpoints_in_build(nearest, build)};
+      is_resolved |= !link.endpoints.empty();
+      if (link.endpoints.empty() || build.changes.address) continue;
+      link.reference.may_name_tenant |= build.changes.tenant;
+      if (build.changes.tls) link.reference.uses_tls.reset();
+      links_.push_back(std::move(link));
+    }
+    return is_resolved;
+  }
 
   [[nodiscard]] std::string format_location(const Place& place) const {
     return external_references_.is_one_cluster ? place.file : place.text();
@@ -203,20 +247,12 @@ void add_exposed_services(std::vector<InstallationDraft>& drafts, const Reposito
 void finish_survey(std::vector<InstallationDraft> drafts, const DeploymentScopes& scopes,
                    Repository& repository, Survey& result) {
   finalize_drafts(drafts, repository, result.unread);
-  std::set<std::string> replaced;  // files with an entry that an overlay replaces
-  scopes.for_each(&Declarations::config_objects,
-                  [&](const ConfigObject& config_object, const DeploymentScope&) {
-                    for (const Entry& entry : config_object.entries)
-                      if (entry.is_replaced)
-                        replaced.insert({entry.place.file, repository.source_file_of(entry)});
-                  });
+  collect_client_addresses(drafts, scopes, repository, result.external_references);
   for (const FileFacts& facts : repository.facts) {
     result.external_references.service_names.insert(facts.service_names.begin(),
                                                     facts.service_names.end());
     if (facts.is_compose)
       record_compose_mounts(facts.file, repository.documents, result.external_references);
-    if (!replaced.contains(facts.file))
-      std::ranges::copy(facts.references, std::back_inserter(result.external_references.mentions));
   }
   add_exposed_services(drafts, repository);
   for (InstallationDraft& draft : drafts)

@@ -198,15 +198,22 @@ std::map<AddressUse, bool> read_receiver_tls(const Value& config) {
   return has_tls;
 }
 
-// Copies Tempo's settings into the endpoint. Headless and Compose services do not map ports, so
+// Copies Tempo's settings into the endpoints. Headless and Compose services do not map ports, so
 // each of Tempo's ports maps to itself.
-void add_settings(const TempoProcess& process, const std::string& tag, ServiceEndpoint& endpoint) {
-  endpoint.needs_tenant = clients_need_tenant(process);
-  endpoint.has_tls = read_receiver_tls(*process.config);
-  endpoint.listeners = find_listening_ports(process, tag);
-  if (endpoint.kind < ServiceEndpoint::Kind::headless) return;
-  endpoint.targets.clear();
-  for (const auto& [port, use] : endpoint.listeners) endpoint.targets[port] = port;
+void add_settings(const TempoProcess& process, const std::string& tag,
+                  std::vector<ServiceEndpoint>& endpoints) {
+  if (endpoints.empty()) return;
+  const bool needs_tenant = clients_need_tenant(process);
+  const auto has_tls = read_receiver_tls(*process.config);
+  const auto listeners = find_listening_ports(process, tag);
+  for (ServiceEndpoint& endpoint : endpoints) {
+    endpoint.needs_tenant = needs_tenant;
+    endpoint.has_tls = has_tls;
+    endpoint.listeners = listeners;
+    if (endpoint.kind < ServiceEndpoint::Kind::headless) continue;
+    endpoint.targets.clear();
+    for (const auto& [port, use] : listeners) endpoint.targets[port] = port;
+  }
 }
 
 // Returns the addresses through which Tempo's components reach each other. A single binary has
@@ -268,8 +275,8 @@ ExposedServices build_exposed_services(const Installation& installation,
     endpoint.place = installation.place;
     endpoint.is_known = is_known || (endpoint.kind == ServiceEndpoint::Kind::cluster_ip &&
                                      !has_gap(GapKind::patch));
-    if (is_known) add_settings(process, installation.tempo_version, endpoint);
   }
+  if (is_known) add_settings(process, installation.tempo_version, endpoints);
   ExposedServices exposed{.place = installation.place,
                           .endpoints = std::move(endpoints),
                           .is_known = is_known,

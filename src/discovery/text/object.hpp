@@ -15,6 +15,7 @@
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/discovery/provisioning.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
@@ -38,6 +39,7 @@ struct Object {
   std::vector<Manifest> manifests = {};
   std::vector<Entry> generated = {};  // entries from generators; they override the keys in `tree`
   std::map<std::string, std::string> labels = {};  // the labels that kustomize adds
+  ClientChanges client_changes = {};               // what patches may change if it is a client
   bool is_application_set_element =
       // True for an Application that was expanded from an ApplicationSet's list element. Everything
       // that it declares is located at that element.

@@ -21,6 +21,7 @@
 #include "discovery/tools/commands.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/container_directory.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
@@ -110,10 +111,12 @@ struct ComposeService {
                                     is_in_repository ? base_directory + source : ""};
   }
 
-  void set_mount_access_mode(const std::string& path, bool is_read_only) {
-    file_systems[path] = {
-        .path = path,
-        .access = is_read_only ? FileSystem::Access::read_only : FileSystem::Access::writable};
+  // Replaces the file system at `path`, however an earlier file has spelled that directory.
+  FileSystem& set_mount_access_mode(const std::string& path, bool is_read_only) {
+    const std::string mount_point = normalize_directory(path);
+    return file_systems[mount_point] = {.path = mount_point,
+                                        .access = is_read_only ? FileSystem::Access::read_only
+                                                               : FileSystem::Access::writable};
   }
 };
 
@@ -364,15 +367,15 @@ class ComposeProject {
     const auto target =
         parts.empty() ? expanded_text_at(volume, "target") : std::string(parts[parts.size() > 1]);
     service.mount(target, base_directory, is_path ? source : "");
-    service.set_mount_access_mode(target, parts.size() > 2
-                                              ? is_one_of("ro", split(parts[2], ','))
-                                              : expanded_text_at(volume, "read_only") == "true");
-    service.file_systems[target].volume = describe_storage(source);
+    FileSystem& mounted = service.set_mount_access_mode(
+        target, parts.size() > 2 ? is_one_of("ro", split(parts[2], ','))
+                                 : expanded_text_at(volume, "read_only") == "true");
+    mounted.volume = describe_storage(source);
     const bool is_copied =
         text_at(volume, "type") != "tmpfs" && !mentions(volume, {"nocopy", "subpath"});
     if (is_copied && !is_path && is_docker_created_local_volume(source) &&
         !may_change_volume_owner(source))
-      service.file_systems[target].owner = FileSystem::Owner::as_in_image;
+      mounted.owner = FileSystem::Owner::as_in_image;
   }
 
   // Returns whether Docker creates the volume itself, with the default local driver. An anonymous

@@ -18,6 +18,7 @@
 #include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/deployed_directories.hpp"
+#include "discovery/tools/inclusion_graph.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/discovery/documents.hpp"
@@ -25,6 +26,7 @@
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/kustomization.hpp"
 #include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
@@ -45,8 +47,10 @@ constexpr std::string_view known_deployer_keys =
     "sourceRef dependsOn wait force healthChecks healthCheckExprs decryption serviceAccountName "
     "kubeConfig suspend deletionPolicy ignoreMissingComponents version forceCommonLabels "
     "forceCommonAnnotations labelWithoutSelector commonAnnotationsEnvsubst";
-constexpr std::size_t max_depth = 100;
-constexpr std::size_t max_inclusions = 100'000;  // in all builds together
+// A kustomization that is included twice yields its objects twice, so nested repeats can fill the
+// memory long before `max_inclusions` is reached. After this many, the inclusions are counted
+// ahead.
+constexpr std::size_t repeats_before_counting = 100;
 // The cache of parsed files is cleared after this many builds, to bound memory. Clearing it after
 // every build would parse a shared base again for each overlay.
 constexpr std::size_t roots_per_cache = 64;
@@ -107,11 +111,7 @@ class KustomizeBuilder {
 
   Builds run() {
     if (std::ranges::any_of(repository_.facts, may_declare_tempo)) find_files_leading_to_tempo();
-    // Flux Kustomizations that deploy their own directory come first. They include themselves, so
-    // the next loop would not recognize them as roots.
-    for (const std::string& file : self_deploying_files_) build_as_top_level(file);
-    for (const std::string& file : relevant_)
-      if (!includers_.contains(file)) build_as_top_level(file);
+    for (const std::string& file : find_top_level_files()) build_as_top_level(file);
     while (!skipped_.empty())
       build_skipped_kustomization(skipped_.extract(skipped_.begin()).value());
     for (const std::string& file : relevant_) build_as_top_level(file);  // only cycles remain
@@ -119,6 +119,17 @@ class KustomizeBuilder {
   }
 
  private:
+  // Flux Kustomizations that deploy their own directory come first. They include themselves, so
+  // they would not be recognized as files that nothing includes.
+  [[nodiscard]] std::vector<std::string> find_top_level_files() const {
+    std::vector<std::string> files;
+    for (const std::string& file : self_deploying_files_)
+      if (relevant_.contains(file)) files.push_back(file);
+    for (const std::string& file : relevant_)
+      if (!includers_.contains(file)) files.push_back(file);
+    return files;
+  }
+
   [[nodiscard]] std::string find_kustomization(std::string_view directory) const {
     for (const std::string_view name : kustomization_names)
       if (auto file = repository_.names.resolve(directory, name); !file.empty()) return file;
@@ -170,8 +181,10 @@ class KustomizeBuilder {
     for (const auto& [path, is_flux] : facts.deployed_directories) {
       const auto directory = resolve_deployed_directory(facts.file, path, is_flux);
       if (!directory) continue;
-      for (const std::string& file : files_deployed_from(*directory))
-        includers_[file].push_back(facts.file);
+      graph_.directories.insert(*directory);
+      graph_.included[facts.file].push_back(*directory);
+      const auto& files = graph_.included[*directory] = files_deployed_from(*directory);
+      for (const std::string& file : files) includers_[file].push_back(facts.file);
       if (facts.file.starts_with(*directory) && is_flux) self_deploying_files_.insert(facts.file);
     }
   }
@@ -184,7 +197,9 @@ class KustomizeBuilder {
       const auto included = resolve_resource(directory_of(file), path);
       const bool gives_objects =
           is_kustomization(included) || !repository_.facts_of(included).file.empty();
-      if (gives_objects && included != file) includers_[included].push_back(file);
+      if (!gives_objects || included == file) continue;
+      includers_[included].push_back(file);
+      graph_.included[file].push_back(included);
     }
   }
 
@@ -210,6 +225,7 @@ class KustomizeBuilder {
       return;
     if (roots_.size() % roots_per_cache == 0) documents_.clear_cache();
     root_ = {file};
+    included_by_root_.clear();
     std::vector<Object> objects;
     if (!is_kustomization(file)) {
       if (!repository_.facts_of(file).deployed_directories.empty())
@@ -244,6 +260,20 @@ class KustomizeBuilder {
     for (const Object& object : objects) {
       add_declarations(object, documents_, build.declared);
       build.files.insert(object.origin.place.file);
+      record_client_files(object, build);
+    }
+  }
+
+  // Records the files with addresses that the object is made of: its definition, its merge patches
+  // and the inputs of its generator.
+  void record_client_files(const Object& object, Build& build) const {
+    std::set<std::string> files{object.origin.place.file};
+    for (const Object::Manifest& manifest : object.manifests) files.insert(manifest.address.file);
+    for (const Entry& entry : object.generated) files.insert(repository_.source_file_of(entry));
+    for (const std::string& file : files) {
+      if (repository_.facts_of(file).references.empty()) continue;
+      ClientChanges& changes = build.client_files[file];
+      if (file == object.origin.place.file) changes |= object.client_changes;
     }
   }
 
@@ -258,10 +288,19 @@ class KustomizeBuilder {
     gap_above_root_.reset();
   }
 
-  // Counts one more included kustomization. Returns false if there are now too many, or if they are
-  // nested too deeply.
-  bool try_count_inclusion() {
-    return ++inclusions_ <= max_inclusions && active_.size() < max_depth;
+  // Counts one more included kustomization or deployed directory. Returns false if there are or
+  // will be too many, or if they are nested too deeply.
+  bool try_count_inclusion(const std::string& path) {
+    const bool is_repeat = !included_by_root_.insert(path).second;
+    if (is_repeat && ++repeats_ == repeats_before_counting && will_exceed_max_inclusions())
+      inclusions_ = max_inclusions;
+    return ++inclusions_ <= max_inclusions && active_.size() < max_inclusion_depth;
+  }
+
+  [[nodiscard]] bool will_exceed_max_inclusions() const {
+    std::vector<std::string> roots = find_top_level_files();
+    roots.insert(roots.end(), relevant_.begin(), relevant_.end());
+    return graph_.has_too_many_inclusions(roots);
   }
 
   // Reports that the current build stopped early, once for each build. The report points at the
@@ -274,7 +313,7 @@ class KustomizeBuilder {
 
   void report_inclusion_limit_reached() {
     report_incomplete_build("is not followed to its end: the limits are " +
-                            std::to_string(max_depth) + " levels, and " +
+                            std::to_string(max_inclusion_depth) + " levels, and " +
                             std::to_string(max_inclusions) +
                             " kustomizations in all; check what kustomize build prints");
   }
@@ -282,7 +321,7 @@ class KustomizeBuilder {
   // Marks the kustomization as being built. Returns false, and records the problem, if it is part
   // of a cycle or if inclusions are too deep or too many.
   bool try_enter_kustomization(const std::string& file, std::vector<Object>& objects) {
-    const bool is_allowed = try_count_inclusion();
+    const bool is_allowed = try_count_inclusion(file);
     if (is_allowed && active_.insert(file).second) return true;
     mark_all_objects_partial(
         {{file}, "is part of a cycle, or of too many kustomizations", GapKind::patch}, objects);
@@ -376,7 +415,7 @@ class KustomizeBuilder {
     const bool leads_to_tempo =
         std::ranges::any_of(files, [&](auto& file) { return relevant_.contains(file); });
     if (!leads_to_tempo || active_.contains(*directory)) return;
-    if (!try_count_inclusion()) return report_inclusion_limit_reached();
+    if (!try_count_inclusion(*directory)) return report_inclusion_limit_reached();
     active_.insert(*directory);
     std::vector<Object> objects;
     for (const std::string& file : files) include(file, objects);
@@ -404,10 +443,13 @@ class KustomizeBuilder {
   std::set<std::string> self_deploying_files_;
   std::set<std::string> roots_;
   std::set<std::string> stopped_roots_;  // roots already reported as incomplete
-  std::set<std::string> skipped_;        // not entered because of `max_depth` or `max_inclusions`
+  std::set<std::string> skipped_;        // not entered because of the depth or the count
   std::set<std::string> active_;         // the kustomizations and directories being built
   std::set<std::string> files_;          // the files of the current build
+  std::set<std::string> included_by_root_;
+  InclusionGraph graph_;
   std::size_t inclusions_ = 0;
+  std::size_t repeats_ = 0;  // inclusions of something that the same root has already included
   Place root_;
   std::optional<Gap> gap_above_root_;  // set while a skipped kustomization is built
   Builds builds_;

@@ -2,6 +2,7 @@
 // they deploy. Objects are read only from files that passed the search's filter for Tempo.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -12,6 +13,7 @@
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
@@ -20,6 +22,8 @@ struct Build {
   Place root;  // the outermost kustomization
   Declarations declared = {};
   std::set<std::string> files = {};  // the files that define the build's objects
+  // The files with addresses that the build deploys, and what its patches change in each.
+  std::map<std::string, ClientChanges> client_files = {};
 };
 
 struct Builds {

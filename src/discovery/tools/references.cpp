@@ -102,7 +102,8 @@ class HelmReleaseFinder {
       const auto version =
           expanded_text_at(value, find_path(value, "spec.version")      ? "spec.version"
                                   : find_path(value, "spec.ref.semver") ? "spec.ref.semver"
-                                                                        : "spec.ref.tag");
+                                  : find_path(value, "spec.ref.tag")    ? "spec.ref.tag"
+                                                                        : "spec.ref.digest");
       if (is_listed(object_.kind, "OCIRepository HelmChart HelmRepository"))
         declared_.sources.push_back({object_.origin,
                                      object_.kind + '/' + object_.name,

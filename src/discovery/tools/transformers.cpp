@@ -23,10 +23,30 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
+
+// Returns whether `after` has every value of `before`. It may have further values.
+bool keeps_values(const Value* before, const Value* after) {
+  if (before == nullptr) return true;
+  if (after == nullptr || after->scalar != before->scalar) return false;
+  const auto keeps_item = [](const Value& a, const Value& b) { return keeps_values(&a, &b); };
+  return std::ranges::equal(before->items, after->items, keeps_item) &&
+         std::ranges::all_of(before->members, [&](const Member& member) {
+           return keeps_values(&member.value, find_member(*after, member.key));
+         });
+}
+
+// Returns what remains unknown about a TempoStack or TempoMonolithic, which is checked without its
+// patch. The settings that it writes for Tempo stay reliable, unless the patch changes one of them.
+GapKind gap_kind_for_patched_resource(const Value& resource, const Value& patched) {
+  for (const char* path : {"spec.extraConfig", "spec.limits", "spec.retention", "spec.storage"})
+    if (!keeps_values(find_path(resource, path), find_path(patched, path))) return GapKind::patch;
+  return GapKind::values;
+}
 
 // Returns whether the pattern matches the original or the current value. kustomize finds an object
 // by either its original or its current name and namespace.
@@ -102,6 +122,14 @@ bool patch_metadata_matches_object(const Value& patch, const Object& object) {
 void record_overlay_change(Object& object, const Place& place) {
   if (directory_of(place.file) != directory_of(object.origin.place.file))
     object.origin.changed_at = place;
+}
+
+// Returns the settings that the patch may change if its target is a collector or a data source.
+ClientChanges client_changes_by(const Value& patch) {
+  const bool sets_exporter = mentions(patch, {"exporter"});
+  return {.address = (sets_exporter && mentions(patch, {"endpoint"})) || mentions(patch, {"url"}),
+          .tenant = mentions(patch, {"OrgID", "orgid", "headers", "Header", "authenticator"}),
+          .tls = sets_exporter && mentions(patch, {"tls"})};
 }
 
 // Handles a change to an object called `name` that may come from a kustomization's `helmCharts`.
@@ -220,6 +248,7 @@ class Transformer {
       if (!is_patch_target(object, target, patch)) continue;
       has_named_target |= object.name == name;
       if (!name.empty()) record_overlay_change(object, place);
+      object.client_changes |= client_changes_by(patch_value);
       apply_to_object(object, patch, address, place);
     }
     if (!has_named_target && may_patch_chart_output(target, patch))
@@ -242,6 +271,9 @@ class Transformer {
           {place, "this patch cannot be read or applied; check what kustomize build prints",
            GapKind::patch});
     used_files_.insert(address.file);
+    if (object.kind.starts_with("Tempo"))
+      object.origin.gaps.push_back(make_unsupported_key_gap(
+          place, "patches", gap_kind_for_patched_resource(*object.tree, *patched)));
     object.tree = patched;
     object.address.steps.push_back({{}, std::make_shared<const Address>(address)});
     if (patch->kind == NodeKind::mapping)
@@ -254,10 +286,6 @@ class Transformer {
       entry.is_replaced |=
           std::ranges::count(members_at(*patch, "data"), entry.key, &Member::key) > 0 ||
           (patch->kind == NodeKind::sequence && mentions(*patch, {"/data/" + entry.key}));
-    // TempoStack and TempoMonolithic are checked without patches, so a patch makes them only partly
-    // known.
-    if (object.kind.starts_with("Tempo"))
-      object.origin.gaps.push_back(make_unsupported_key_gap(place, "patches"));
   }
 
   void apply_names_and_labels(Object& object) const {

@@ -14,6 +14,7 @@
 #include "discovery/text/shell.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
+#include "tempo_admission/base/container_directory.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/tempo_flags.hpp"
@@ -99,8 +100,9 @@ void add_mount(const Value& mount, const Value& pod, const Object& workload,
   }
   if (auto& paths = reader.process.mount_paths) paths->push_back(text_at(mount, "mountPath"));
   const auto storage = describe_mounted_storage(mount, pod, workload);
+  // The path is normalized, so that two versions of a pod are equal if only its spelling differs.
   FileSystem& added = reader.process.file_systems.emplace_back(
-      FileSystem{.path = text_at(mount, "mountPath"),
+      FileSystem{.path = normalize_directory(text_at(mount, "mountPath")),
                  .access = access,
                  .volume = helm::describe_volume_with_sub_path(storage, mount)});
   for (const Value& claim : items_at(*workload.tree, "spec.volumeClaimTemplates"))

@@ -52,7 +52,7 @@ TEST_F(InputGroups, KeepValuesTogetherAndOtherFilesApart) {
 TEST_F(InputGroups, AreReadAsFarAsPossible) {
   std::vector<std::string> failures;
   Inputs inputs;
-  inputs.piped["-"] = "given";
+  inputs.piped["-"] = {"-", "given"};
   const auto texts = read({(root_ / "none").string(), "-"}, inputs, failures);
   EXPECT_THAT(texts, ElementsAre(NamedText{"-", "given"}));
   EXPECT_THAT(failures, ElementsAre((root_ / "none").string() + ": No such file or directory"));

@@ -32,7 +32,7 @@ CheckReport report_of(Findings findings) {
 
 std::vector<FixOutcome> outcomes(Findings before, Findings after) {
   auto report = report_of(std::move(before));
-  note_fix_outcomes(report_of(std::move(after)), report);
+  note_fix_outcomes_and_uncovered_errors(report_of(std::move(after)), report);
   std::vector<FixOutcome> all;
   for (const auto& found : report.results[0].findings) all.push_back(found.after_fix);
   return all;

@@ -9,9 +9,7 @@ namespace {
 
 JoinedFiles two_files() {
   JoinedFiles files;
-  files.add("a.yaml",
-            "\xEF\xBB\xBF"
-            "one\ntwo");
+  files.add("a.yaml", "one\ntwo");
   files.add("b.yaml", "three\n\nfive\n");
   return files;
 }

@@ -76,9 +76,10 @@ TEST(RedactedLine, HasNoValueInFrontOfALineEndThatOnlyYamlKnows) {
     EXPECT_EQ(redacted_line("mine" + end + "b: 1", finding).find("mine"), std::string::npos);
 }
 
-TEST(RedactedLine, HasAValueThatTheMessageRepeats) {
+TEST(RedactedLine, HasOnlyTheValuesThatTheRuleListsAsQuoted) {
   auto finding = finding_at("config/unknown-value", "storage.trace.backend");
-  finding.what.message = "unknown storage backend 's4': the store does not start";
+  finding.what.message = "unknown storage backend 's4' for the bucket 's5'";
+  finding.what.quoted_values = {"s4"};
   EXPECT_EQ(redacted_line("trace: {backend: s4, bucket: s5}", finding),
             "trace: {backend: s4, bucket: **}");
 }

@@ -21,6 +21,7 @@
 #include "app/report/html/markup.hpp"
 #include "app/report/html/violations.hpp"
 #include "app/report/pending_annotations.hpp"
+#include "app/report/policy_difference.hpp"
 #include "app/report/policy_tables.hpp"
 #include "app/report/readiness_report.hpp"
 #include "app/report/report.hpp"
@@ -41,10 +42,12 @@ namespace {
 
 // The Content-Security-Policy forbids scripts and external resources, as a second line of defence
 // after escaping.
-std::string build_html_page(const std::string& title, const std::string& scope,
-                            const Html& content) {
+std::string build_html_page(const std::string& title, const std::string& scope, const Html& content,
+                            const std::vector<std::string>& notes = {}) {
+  Html header = Html("h1", title) + Html("p", scope);
+  for (const std::string& note : notes) header += Html("p", note);
   const Html body =
-      Html("header", Html("h1", title) + Html("p", scope)) + Html("main", content) +
+      Html("header", header) + Html("main", content) +
       Html("footer", "Written by tempo-admission " + std::string(program_version) + '.');
   return "<!DOCTYPE html>\n<html lang=en>\n<head>\n<meta charset=utf-8>\n"
          "<meta name=viewport content=\"width=device-width, initial-scale=1\">\n"
@@ -80,6 +83,12 @@ Html verdict_panel(const Verdict& verdict) {
   if (verdict.answer == Verdict::Answer::yes) return {"div id=verdict class=good", content};
   if (verdict.answer == Verdict::Answer::no) return {"div id=verdict class=bad", content};
   return {"div id=verdict", content};
+}
+
+Html difference_section(const PolicyDifference& difference) {
+  Html details;
+  for (const std::string& detail : difference.details()) details += Html("li", detail);
+  return {"section id=difference", Html("h2", difference.headline()) + Html("ul", details)};
 }
 
 Html failures_section(const std::vector<std::string>& messages) {
@@ -232,7 +241,8 @@ Html startup_error_and_violation_sections(const CheckReport& report, const Tenan
   if (tenants.violators.empty()) return startup_errors_section(report);
   return startup_errors_section(report) +
          titled_section(
-             "section id=violations", "Tenants that violate the policy",
+             "section id=violations",
+             report.old ? "Tenants with new violations" : "Tenants that violate the policy",
              (introduction.empty() ? Html() : Html("p", introduction)) + tenants.violators);
 }
 
@@ -260,7 +270,8 @@ Html add_refused_writes_section(const Html& details, const RecentRefusedWrites& 
 
 class HtmlWriter : public ReportWriter {
  public:
-  explicit HtmlWriter(const ReportCommand& command) : command_(command) {}
+  HtmlWriter(const ReportCommand& command, const ReportExtras& extras)
+      : command_(command), notes_(extras.settings_notes) {}
 
   std::string add(CheckReport part) override {
     summary_ += part;
@@ -277,7 +288,8 @@ class HtmlWriter : public ReportWriter {
     std::vector<std::string> messages;
     for (const RunFailure& failure : failures()) messages.push_back(failure.message);
     if (summary_.files == 0 && !messages.empty())
-      return build_html_page(report_title, "Nothing was checked.", failures_section(messages));
+      return build_html_page(report_title, "Nothing was checked.", failures_section(messages),
+                             notes_);
     const std::string scope = counted(summary_.files, "file") + ", checked against the policy " +
                               command_.policy.source + " on " +
                               format_readable_time(command_.options.now.value()) + '.';
@@ -289,7 +301,8 @@ class HtmlWriter : public ReportWriter {
             startup_error_and_violation_sections(merged_report_, tenants) +
             unannotated_services_section(merged_report_,
                                          count_services_lacking_annotations(merged_report_)) +
-            remaining_findings_and_limits_sections(merged_report_, summary_, tenants));
+            remaining_findings_and_limits_sections(merged_report_, summary_, tenants),
+        notes_);
   }
 
  private:
@@ -319,6 +332,7 @@ class HtmlWriter : public ReportWriter {
   }
 
   const ReportCommand& command_;
+  std::vector<std::string> notes_;
   CheckReport merged_report_;
   Summary summary_;
   std::vector<check::BoundedTable> limits_;
@@ -336,6 +350,7 @@ std::string scan_as_html(const ClusterReport& report, const ScanCommand& command
       webhook_enforces_all_rules(report) ? "edits are refused" : "edits would be refused");
   Html content = verdict_panel(verdict_of(report));
   content += Html("p id=status", joined(status_lines(report, command), " "));
+  if (report.difference) content += difference_section(*report.difference);
   content += failures_section(scan.failures);
   content +=
       startup_error_and_violation_sections(scan.report, tenants, explain_blocked_edits(scan));
@@ -348,14 +363,9 @@ std::string scan_as_html(const ClusterReport& report, const ScanCommand& command
   return build_html_page(report_title, describe_scan_scope(report, command), content);
 }
 
-std::string add_notes_to_header(std::string page, const std::vector<std::string>& notes) {
-  Html paragraphs;
-  for (const std::string& note : notes) paragraphs += Html("p", note);
-  return page.insert(page.find("</header>"), paragraphs.markup());
-}
-
-std::unique_ptr<ReportWriter> html_writer(const ReportCommand& command) {
-  return std::make_unique<HtmlWriter>(command);
+std::unique_ptr<ReportWriter> html_writer(const ReportCommand& command,
+                                          const ReportExtras& extras) {
+  return std::make_unique<HtmlWriter>(command, extras);
 }
 
 }  // namespace tempo_admission::app

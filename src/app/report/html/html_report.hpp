@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "app/command.hpp"
 #include "app/report/cluster_report.hpp"
@@ -10,9 +9,5 @@
 namespace tempo_admission::app {
 
 [[nodiscard]] std::string scan_as_html(const ClusterReport& report, const ScanCommand& command);
-
-// Inserts each note as a paragraph below the title of a complete page.
-[[nodiscard]] std::string add_notes_to_header(std::string page,
-                                              const std::vector<std::string>& notes);
 
 }  // namespace tempo_admission::app
