@@ -15,7 +15,6 @@ GENERATED = '    "policy.generated": {'
 def generated(program):
     """{path: text} of every generated file."""
     texts = {CHART / "files" / "policy.yaml": (POLICY / "presets" / "default.yaml").read_text(encoding="utf-8"),
-             CHART / "files" / "recommended.yaml": (POLICY / "presets" / "recommended.yaml").read_text(encoding="utf-8"),
              CHART / "values.schema.json": values_schema()}
     for name in ("dashboard.json", "prometheus-rules.yaml"):
         texts[CHART / "files" / name] = (ROOT / "manifests" / "monitoring" / name).read_text(encoding="utf-8")

@@ -3,22 +3,24 @@
 # -- The strictest mode that any rule may use. `audit` only records problems, `warn` also warns the user who writes the object, `enforce`
 # patches Services and refuses invalid objects, and `"off"` turns all checks off
 mode: audit
-# -- What the API server does with writes of tenant ConfigMaps [while the webhook is
-# down](../../docs/enforcing.md#while-the-webhook-is-down): `Ignore` allows them, and `Fail` refuses them. With the `recommended` preset,
-# this also applies to `tempo.yaml`. Services are always allowed
-failurePolicy: Ignore
-# -- With `failurePolicy: Fail`, also refuse new Tempo workloads, and changes of their `tempo.yaml` checksum, while the webhook is down.
+# -- What the API server does with writes of tenants and `tempo.yaml` [while the webhook is
+# down](../../docs/enforcing.md#while-the-webhook-is-down): `Ignore` allows them, and `Fail` refuses them. `auto` means `Fail` if `mode` and
+# the policy's mode are `enforce`, unless you set `policy.existingConfigMap` or `webhooks`, lower a mode with `namespaceModes`,
+# or exempt a user or a pattern of namespaces. Services are always allowed
+failurePolicy: auto
+# -- Where `Fail` applies, also refuse new Tempo workloads, and changes of their `tempo.yaml` checksum, while the webhook is down.
 # This [keeps an upgrade from being half applied](../../docs/enforcing.md#while-the-webhook-is-down). Scaling, restarts and deletions are
 # still allowed
-rolloutsFailClosed: false
+rolloutsFailClosed: true
 # -- Seconds that the API server waits for the webhook. The chart caps this at 15 for validating webhooks that fail open, and at 3 for
 # mutating webhooks. Together with the CPU request, it determines [how many simultaneous rollouts can be
 # checked](../../docs/performance.md#a-burst-of-rollouts)
 timeoutSeconds: 10
 readConfigMaps:
-  # -- [Let the webhook read](README.md#let-it-read-configmaps) the ConfigMaps that a workload mounts, so that it can refuse an update after
-  # which Tempo would not start. Grants `get` on ConfigMaps in all namespaces
-  enabled: false
+  # -- (bool) [Let the webhook read](../../SECURITY.md#reading-configmaps) the ConfigMaps that a workload mounts, so that it can refuse an
+  # update after which Tempo would not start. Grants `get` on ConfigMaps in all namespaces
+  # @default -- `true`, unless the service account is `default`
+  enabled: null
   # -- The NetworkPolicy's [egress rules for reaching the API server](../../docs/production.md#outgoing-connections). If empty, ports 443,
   # 6443 and 8443 of any address are allowed
   egress: []
@@ -28,12 +30,8 @@ events:
   enabled: false
 
 policy:
-  # -- The [built-in policy](../../docs/policy.md#presets) that the other `policy` values extend: `default`, `recommended` or
-  # `scrape-gossip-ring`
+  # -- The [built-in policy](../../docs/policy.md#extending-a-preset) that the other `policy` values extend: `default` or `scrape-gossip-ring`
   preset: default
-  # -- [Refuse updates that lose stored traces](#refusing-updates-that-lose-traces), including updates of `tempo.yaml`. Needs `mode:
-  # enforce`
-  refuseLosses: false
   # -- [Let the owners of a namespace confirm a loss of traces in it](../../docs/keeping-traces.md#in-tempos-namespace). Needs
   # `readConfigMaps.enabled`. An `ownersConfirm` key in `policy.inline` takes precedence. With `policy.existingConfigMap`, set the key in
   # that file instead
@@ -49,17 +47,13 @@ policy:
   tenants: []
   # -- New or changed rules for `tempo.yaml`, such as `[{name: config, tempoVersion: "3.0"}]`
   configs: []
-  # -- The mode of rules that do not set one, and the strictest mode that the preset's rules may use. Defaults to `enforce`. No rule is ever
-  # stricter than the chart's top-level `mode`
+  # -- The mode of rules that do not set one. Defaults to `enforce`. No rule is ever stricter than the chart's top-level `mode`
   mode: ""
   # -- The mode for updates that lose traces. Defaults to the strictest mode among `policy.mode` and the rules for ConfigMaps
   lossMode: ""
-  # -- Apply [stricter checks to updates](../../docs/policy.md#presets), such as refusing an update that cannot be shown to be harmless. By
-  # default, this is on only with the `recommended` preset
-  strictUpdates: null
-  # -- The mode for Tempo's workloads. Defaults to `enforce`, but workloads are refused only with `readConfigMaps.enabled`
+  # -- The mode for Tempo's workloads. Defaults to `policy.mode`, but workloads are refused only with `readConfigMaps.enabled`
   workloadMode: ""
-  # -- The mode for TempoStack and TempoMonolithic. Defaults to `enforce` with the `recommended` preset, and otherwise to `warn`
+  # -- The mode for TempoStack and TempoMonolithic. Defaults to `policy.mode`
   operatorMode: ""
   # -- [Facts about your Tempo installation](../../docs/policy.md#the-whole-file) that the webhook cannot see in an object, such as
   # `{expandEnv: true}`
@@ -86,8 +80,8 @@ policy:
   # -- Name of a Secret with the values that your policy reads with `fromFile`
   valuesSecret: ""
 policyCheck:
-  # -- Validate a changed policy in a [Job](#the-policy-check) before the pods load it, and fail the install or upgrade if it is invalid.
-  # `false` turns off the chart's only hook
+  # -- Validate a changed policy in a [Job](../../docs/operations.md#the-policy-check) before the pods load it, and fail the install or
+  # upgrade if it is invalid. `false` turns off the chart's only hook
   enabled: true
 
 # -- The webhooks to register, as `tempo-admission policy webhooks` prints them for Helm. Needed with `policy.existingConfigMap`, which the
@@ -175,8 +169,8 @@ service:
   # -- Annotations for the Service
   annotations: {}
 
-# -- Number of worker threads; one for each processor that the pod may use is enough
-workers: 2
+# -- Number of worker threads; one for each processor that the pod may use is enough. Each needs [its own memory](../../docs/limits.md#memory)
+workers: 1
 # -- Resources of the container. See [Sizing](../../docs/production.md#sizing)
 resources:
   requests: {cpu: 100m, memory: 32Mi}
@@ -219,7 +213,7 @@ podDisruptionBudget:
   # -- Number or percentage of pods that may be unavailable
   maxUnavailable: 1
 serviceAccount:
-  # -- Create a ServiceAccount. Unless `readConfigMaps` or `events` is enabled, it has no permissions, and its token is not mounted
+  # -- Create a ServiceAccount. It gets only the permissions of `readConfigMaps` and `events`. If both are off, its token is not mounted
   create: true
   # -- Name of the ServiceAccount. Defaults to the name of the release's other objects, or to `default` if `create` is false
   name: ""

@@ -51,7 +51,7 @@ spec:
         - --tls-cert=/etc/tempo-admission/tls/tls.crt
         - --tls-key=/etc/tempo-admission/tls/tls.key
         - --policy=/etc/tempo-admission/policy/policy.yaml
-        - --workers=2
+        - --workers=1
         env:
         - name: TEMPO_ADMISSION_OWN_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}

@@ -1,5 +1,5 @@
 # The final decision on the final object, after all mutating webhooks.
-# Fails open here; the overlay "enforce" lets the two for tenant ConfigMaps fail closed.
+# Fails open here; the overlay "enforce" lets those for Tempo's files fail closed.
 # `tempo-admission policy webhooks` prints this for policy.yaml, and a test compares them. For a policy of your own
 # print it anew: a webhook that is registered for less never sees the rest.
 apiVersion: admissionregistration.k8s.io/v1
@@ -111,6 +111,37 @@ webhooks:
   - apiGroups: [""]
     apiVersions: [v1]
     resources: [configmaps]
+    operations: [CREATE, UPDATE]
+    scope: Namespaced
+  namespaceSelector:
+    matchExpressions:
+    - key: kubernetes.io/metadata.name
+      operator: NotIn
+      values: [kube-node-lease, kube-system, tempo-admission]
+  objectSelector:
+    matchLabels:
+      app.kubernetes.io/name: tempo
+  matchConditions:
+  - name: has-config
+    expression: |-
+      ['tempo.yaml', 'tempo.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
+        (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
+- name: config-secrets.tempo-admission.io
+  clientConfig:
+    service:
+      name: tempo-admission
+      namespace: tempo-admission
+      port: 443
+      path: /validate
+  admissionReviewVersions: [v1]
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  sideEffects: None
+  timeoutSeconds: 10
+  rules:
+  - apiGroups: [""]
+    apiVersions: [v1]
+    resources: [secrets]
     operations: [CREATE, UPDATE]
     scope: Namespaced
   namespaceSelector:
@@ -245,6 +276,47 @@ webhooks:
     expression: |-
       ['tempo.yaml', 'tempo.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
         (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
+- name: config-secrets-by-chart.tempo-admission.io
+  clientConfig:
+    service:
+      name: tempo-admission
+      namespace: tempo-admission
+      port: 443
+      path: /validate
+  admissionReviewVersions: [v1]
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  sideEffects: None
+  timeoutSeconds: 10
+  rules:
+  - apiGroups: [""]
+    apiVersions: [v1]
+    resources: [secrets]
+    operations: [CREATE, UPDATE]
+    scope: Namespaced
+  namespaceSelector:
+    matchExpressions:
+    - key: kubernetes.io/metadata.name
+      operator: NotIn
+      values: [kube-node-lease, kube-system, tempo-admission]
+  objectSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: NotIn
+      values: [tempo]
+    - key: helm.sh/chart
+      operator: Exists
+  matchConditions:
+  - name: is-of-a-tempo-chart
+    expression: |-
+      (object != null && object.metadata.?labels[?'helm.sh/chart'].orValue('')
+        .matches('^(grafana-tempo|tempo|tempo-distributed)-v?[0-9]+([._]|$)')) ||
+      (oldObject != null && oldObject.metadata.?labels[?'helm.sh/chart'].orValue('')
+        .matches('^(grafana-tempo|tempo|tempo-distributed)-v?[0-9]+([._]|$)'))
+  - name: has-config
+    expression: |-
+      ['tempo.yaml', 'tempo.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
+        (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
 - name: unlabelled.tempo-admission.io
   clientConfig:
     service:
@@ -322,7 +394,11 @@ webhooks:
       object.spec.template.spec.containers.exists(c,
         (c.?command.orValue([]) + c.?args.orValue([])).exists(a, a.contains('config.file')))
   - name: changes-pods
-    expression: "oldObject == null || object.spec.template.spec != oldObject.spec.template.spec"
+    expression: |-
+      oldObject == null || object.spec.template != oldObject.spec.template ||
+      (oldObject.spec.?replicas.orValue(1) == 0 && object.spec.?replicas.orValue(1) > 0) ||
+      (object.spec.?replicas.orValue(1) < oldObject.spec.?replicas.orValue(1) &&
+        object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete')
 - name: workloads-by-chart.tempo-admission.io
   clientConfig:
     service:
@@ -365,7 +441,11 @@ webhooks:
       object.spec.template.spec.containers.exists(c,
         (c.?command.orValue([]) + c.?args.orValue([])).exists(a, a.contains('config.file')))
   - name: changes-pods
-    expression: "oldObject == null || object.spec.template.spec != oldObject.spec.template.spec"
+    expression: |-
+      oldObject == null || object.spec.template != oldObject.spec.template ||
+      (oldObject.spec.?replicas.orValue(1) == 0 && object.spec.?replicas.orValue(1) > 0) ||
+      (object.spec.?replicas.orValue(1) < oldObject.spec.?replicas.orValue(1) &&
+        object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete')
 - name: operator.tempo-admission.io
   clientConfig:
     service:

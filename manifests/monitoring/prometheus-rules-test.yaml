@@ -24,7 +24,7 @@ tests:
 - name: a certificate that has expired
   interval: 1m
   input_series:
-  - series: tempo_admission_certificate_not_after_timestamp_seconds{namespace="tempo-admission", pod="a"}
+  - series: tempo_admission_certificate_chain_not_after_timestamp_seconds{namespace="tempo-admission", pod="a"}
     values: 60x30
   alert_rule_test:
   - eval_time: 5m

@@ -5,10 +5,10 @@ imagePullSecrets: [{name: my-registry}]
 nameOverride: guard
 commonLabels: {team: observability}
 mode: warn
-rolloutsFailClosed: true
+failurePolicy: Fail
 timeoutSeconds: 5
 readConfigMaps: {enabled: true, egress: [{to: [{ipBlock: {cidr: 192.0.2.0/28}}], ports: [{port: 6443}]}]}
-policy: {preset: scrape-gossip-ring, refuseLosses: true, valuesSecret: my-values}
+policy: {preset: scrape-gossip-ring, lossMode: enforce, valuesSecret: my-values}
 namespaceSelector:
   matchLabels: {team: observability}
 objectSelector:

@@ -9,4 +9,4 @@ policy:
     limits:
     - {path: ingestion.rate_limit_bytes, max: 50000000}
   configs:
-  - {name: config, mode: enforce}
+  - {name: config, mode: warn}

@@ -122,9 +122,7 @@ services:
     prometheus.io/port: '{{ port "http" }}'
     prometheus.io/path: /metrics
 - name: http-port-metrics
-  # Other means may scrape such a Tempo already. A policy that extends this one turns the rule on by
-  # naming it. In a copy of this file, delete the next line.
-  mode: "off"
+  # In a policy that extends this one, the rule comes after your own rules, unless you name it.
   reason: without a chart, Tempo's HTTP port can have any name, so it is selected by its number
   selector:
     matchLabels:
@@ -169,8 +167,8 @@ configs:
 - name: config
   reason: >-
     Tempo reads tempo.yaml when it starts, and does not start with one unknown key or wrong value
-  mode: warn
   selector:
     matchLabels:
       app.kubernetes.io/name: tempo
   key: tempo.yaml
+  secrets: true              # the charts can keep the file in a Secret (configStorageType)

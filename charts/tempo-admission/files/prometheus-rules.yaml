@@ -7,11 +7,10 @@
 groups:
 - name: tempo-admission
   rules:
-  # A replica of 0.2.0 has only the gauge of the leaf.
   - alert: TempoAdmissionCertificateExpiresSoon
     expr: |
       min by (namespace) (label_replace(
-        tempo_admission_certificate_chain_not_after_timestamp_seconds or tempo_admission_certificate_not_after_timestamp_seconds,
+        tempo_admission_certificate_chain_not_after_timestamp_seconds,
         "namespace", "tempo-admission", "namespace", "")) - time() < 14 * 86400
     for: 15m
     labels: {severity: warning}
@@ -21,7 +20,7 @@ groups:
   - alert: TempoAdmissionCertificateExpired
     expr: |
       min by (namespace) (label_replace(
-        tempo_admission_certificate_chain_not_after_timestamp_seconds or tempo_admission_certificate_not_after_timestamp_seconds,
+        tempo_admission_certificate_chain_not_after_timestamp_seconds,
         "namespace", "tempo-admission", "namespace", "")) <= time()
     labels: {severity: critical}
     annotations:
@@ -224,7 +223,7 @@ groups:
     annotations:
       summary: Events, reports or annotations cannot be written, so the cluster shows less than was found.
       runbook: docs/alerts.md#tempoadmissionwritesfail
-  # One alert for each code. The last gauge serves where the codes are dropped, or the scanner is older than these rules.
+  # One alert for each code. The last gauge serves where the codes are dropped.
   - alert: TempoAdmissionStoredErrors
     expr: |
       max by (namespace, object_namespace, kind, object, code, stops_tempo) (label_replace(

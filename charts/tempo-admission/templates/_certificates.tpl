@@ -30,6 +30,48 @@ that a user creates: make-certs.sh makes tempo-admission-tls.
 {{- .Values.certificates.secret.caBundle | required "certificates.source=secret needs certificates.secret.caBundle, the CA that signed the certificate: add --set-file certificates.secret.caBundle=ca.crt" }}
 {{- end }}
 
+{{/*
+Fails an upgrade whose caBundle cannot verify the certificate in the user's Secret, as when saved values bring back a CA that a
+rotation has dropped. Every call would fail, although Helm and the rollout succeed.
+
+Helm cannot check a signature. But the API server finds a CA by the exact bytes of an issuer's name, so a bundle without any of those
+names is certainly wrong. Whatever is less certain passes: a CA with the same name, a Secret that is missing or unreadable, and a Secret
+that this release or a controller may be about to rewrite.
+
+The Secret is read only if the upgrade drops the last CA of the installed bundle, which is the newest one of make-certs.sh. A
+rotation in the documented order therefore needs no permission to read it, and an unchanged bundle never blocks the way back to audit.
+*/}}
+{{- define "tempo-admission.refuseWrongCa" -}}
+{{- $namespace := include "tempo-admission.namespace" . }}
+{{- $given := include "tempo-admission.certificatesInHex" (include "tempo-admission.givenCa" .) }}
+{{- $installed := lookup "v1" "ConfigMap" $namespace (include "tempo-admission.fullname" .) | dig "data" "ca.crt" "" }}
+{{- if not (contains (include "tempo-admission.certificatesInHex" $installed | splitList " " | last) $given) }}
+{{- $name := include "tempo-admission.tlsSecret" . }}
+{{- $secret := lookup "v1" "Secret" $namespace $name }}
+{{- $hasController := or (dig "metadata" "ownerReferences" list $secret) (dig "metadata" "annotations" "cert-manager.io/certificate-name" "" $secret) }}
+{{- $isWrong := and (include "tempo-admission.isSettled" (list . "Secret" $name)) (not $hasController) }}
+{{- range include "tempo-admission.certificatesInHex" (dig "data" "tls.crt" "" $secret | b64dec) | splitList " " }}
+{{- /* The issuer's name starts with a set that holds an attribute such as CN, DC or emailAddress, and ends before the two dates. */}}
+{{- $issuer := regexFind "31..30..06(0355|0a09|092a)(..)+?30(1e170d|20170d|22180f)" . }}
+{{- if contains (regexReplaceAll ".{8}$" $issuer "") $given }}
+{{- $isWrong = false }}
+{{- end }}
+{{- end }}
+{{- if $isWrong }}
+{{- fail (printf "certificates.secret.caBundle lacks the CA that signed the certificate in the Secret %s, so every call to the webhook would fail. If your values file has an old caBundle, delete it there. Pass the current CA with --set-file certificates.secret.caBundle=ca-bundle.crt. To change to a new CA, pass both CAs until the Secret has the new certificate" $name) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The DER of each certificate in a PEM text, in hexadecimal and separated by spaces. Regular expressions cannot match raw bytes. */}}
+{{- define "tempo-admission.certificatesInHex" -}}
+{{- $all := list }}
+{{- range regexFindAll "-----BEGIN CERTIFICATE-----[^-]+" . -1 }}
+{{- $all = append $all (regexReplaceAll "-----[A-Z ]+-----|\\s" . "" | b64dec | printf "%x") }}
+{{- end }}
+{{- join " " $all }}
+{{- end }}
+
 {{/* Annotations of the webhook configurations, for sources that write the caBundle themselves. */}}
 {{- define "tempo-admission.injectionAnnotations" -}}
 {{- if eq .Values.certificates.source "cert-manager" -}}

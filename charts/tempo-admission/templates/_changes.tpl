@@ -1,5 +1,5 @@
 {{/*
-What this install or upgrade changes, as JSON, so that the notes repeat nothing: {first, mode, effect, reading, webhooks, outage}.
+What this install or upgrade changes, as JSON, so that the notes repeat nothing: {first, mode, effect, webhooks, outage}.
 Where Helm sees no installed release, everything is new.
   first  There is no Deployment yet. After a first install has failed in its hook, Helm counts the next attempt as an upgrade.
   mode   The pods may not be in the release's mode yet, because it is new or because an earlier rollout is unfinished.
@@ -24,7 +24,6 @@ Where Helm sees no installed release, everything is new.
       "first" (or .Release.IsInstall (not $deployment))
       "mode" (or $hasNewMode $hasOldPods)
       "effect" (or (include "tempo-admission.policyDiffers" .) (not (has $policy $args)) $hasNewMode)
-      "reading" (or (not $args) (eq (has "--read-configmaps" $args) (include "tempo-admission.readsConfigMaps" . | empty)))
       "webhooks" (not (deepEqual $before.selectors $after.selectors))
       "outage" (not (deepEqual $before.closed $after.closed))) }}
 {{- end }}

@@ -32,12 +32,17 @@ Without its label, Gardener gives a pod a DNS name for the API server, and the w
 {{- dict "labels" $labels "annotations" $annotations | toYaml }}
 {{- end }}
 
-{{/* Not empty if the webhook reads ConfigMaps. With --reuse-values, an earlier release has no `readConfigMaps` at all. */}}
+{{/*
+Not empty if the webhook reads ConfigMaps. By default it does, unless its account is `default`, which other pods share. With
+--reuse-values, an earlier release has no `readConfigMaps` at all, and gets no new permission.
+*/}}
 {{- define "tempo-admission.readsConfigMaps" -}}
-{{- if (.Values.readConfigMaps).enabled }}true{{ end }}
+{{- with .Values.readConfigMaps }}
+{{- if ternary .enabled (ne (include "tempo-admission.serviceAccount" $) "default") (kindIs "bool" .enabled) }}true{{ end }}
+{{- end }}
 {{- end }}
 
 {{/* Not empty if the webhook sends requests, and so needs a token and a way to the API server. */}}
 {{- define "tempo-admission.callsApiServer" -}}
-{{- if or (.Values.readConfigMaps).enabled (.Values.events).enabled }}true{{ end }}
+{{- if or (include "tempo-admission.readsConfigMaps" .) (.Values.events).enabled }}true{{ end }}
 {{- end }}

@@ -39,7 +39,7 @@ suffix while Helm parses them, which is harmless inside quotes, comments and lon
 {{- fail (printf "policy.inline is not a valid policy: %s; it takes the text of a file, as --set-file gives it" .) }}
 {{- end }}
 {{- if not (or .Values.policy.preset $text .Values.policy.existingConfigMap) }}
-{{- fail "policy.preset is empty: write the name of a preset, such as recommended, or remove the key" }}
+{{- fail "policy.preset is empty: write the name of a preset, such as default, or remove the key" }}
 {{- end }}
 {{- range $key, $value := $changes }}
 {{- if eq (toJson $value) (get $file $key | toJson) }}
@@ -51,8 +51,16 @@ suffix while Helm parses them, which is harmless inside quotes, comments and lon
 {{- fail (printf "policy.%s changes the preset, but your policy file decides that key: write it only in the file, and delete it from your values file; if you reuse values, remove it with --set-json 'policy.%s=%s'%s" $key $key $empty $flag) }}
 {{- end }}
 {{- end }}
-{{- if and (eq .Values.policy.preset "recommended") (or $text .Values.policy.existingConfigMap) (ne (toString $file.extends) "recommended") }}
-{{- fail "your policy file would replace the preset recommended: write `extends: recommended` in policy.inline, or set policy.preset=default to let the file alone decide" }}
+{{- if .Values.policy.refuseLosses }}
+{{- $policy := merge (deepCopy $changes) $file }}
+{{- $severity := ternary $policy.severity dict (kindIs "map" $policy.severity) }}
+{{- if .Values.policy.existingConfigMap }}
+{{- fail "policy.refuseLosses cannot change policy.existingConfigMap: write `lossMode: enforce` in that file instead" }}
+{{- else if or (ne (dig "lossMode" "enforce" $policy | toString) "enforce") (ne (dig "change/loses-traces" "error" $severity | toString) "error") }}
+{{- fail "policy.refuseLosses contradicts the policy's lossMode or its severity of change/loses-traces: remove one of them" }}
+{{- else if not (hasKey $file "lossMode") }}
+{{- $_ := set $changes "lossMode" "enforce" }}
+{{- end }}
 {{- end }}
 {{- if and .Values.policy.ownersConfirm (not .Values.policy.existingConfigMap) (not (hasKey $file "ownersConfirm")) }}
 {{- $_ := set $changes "ownersConfirm" true }}
@@ -64,45 +72,7 @@ suffix while Helm parses them, which is harmless inside quotes, comments and lon
 {{- fail (printf "the chart cannot append policy.%s to policy.inline: write that file as one YAML document in block style" (keys $changes | sortAlpha | first)) }}
 {{- end }}
 {{- end }}
-{{- if not .Values.policy.refuseLosses }}
 {{- $text }}
-{{- else if .Values.policy.existingConfigMap }}
-{{- fail (printf "policy.refuseLosses cannot change policy.existingConfigMap: %s" (include "tempo-admission.refuseLossesByHand" .)) }}
-{{- else }}
-{{- include "tempo-admission.refusingLosses" ($text | default $head) }}
-{{- end }}
-{{- end }}
-
-{{/*
-The text of a policy with what refuses losses. It adds lines, because Helm would write the rest anew without its comments, and
-with off as false. Fails if the policy says otherwise, or if the result is not the policy with these two settings.
-*/}}
-{{- define "tempo-admission.refusingLosses" -}}
-{{- $code := "change/loses-traces" }}
-{{- $own := fromYaml . }}
-{{- $severity := ternary $own.severity dict (kindIs "map" $own.severity) }}
-{{- if or (ne (dig "lossMode" "enforce" $own | toString) "enforce") (ne (dig $code "error" $severity | toString) "error") }}
-{{- fail (printf "policy.refuseLosses contradicts the policy's lossMode or its severity of %s: remove one of them" $code) }}
-{{- end }}
-{{- $text := printf "%s\n" (trimSuffix "\n" .) }}
-{{- if not (hasKey $own "severity") }}
-{{- $text = printf "%sseverity: {%s: error}\n" $text $code }}
-{{- else if not (hasKey $severity $code) }}
-{{- $text = regexReplaceAll "(?m)^severity: *\\{" $text (printf "${0}%s: error, " $code) }}
-{{- $text = regexReplaceAll "(?m)^severity:(?:\\s*#.*)*\\s*\\n( +)" $text (printf "${0}%s: error\n${1}" $code) }}
-{{- end }}
-{{- if not (hasKey $own "lossMode") }}
-{{- $text = printf "%slossMode: enforce\n" $text }}
-{{- end }}
-{{- $_ := set (set $own "lossMode" "enforce") "severity" (set $severity $code "error") }}
-{{- if not (deepEqual (fromYaml $text) $own) }}
-{{- fail (printf "policy.refuseLosses cannot add to policy.inline as it is written: %s" (include "tempo-admission.refuseLossesByHand" .)) }}
-{{- end }}
-{{- $text }}
-{{- end }}
-
-{{- define "tempo-admission.refuseLossesByHand" -}}
-write `severity: {change/loses-traces: error}` and `lossMode: enforce` in that file instead
 {{- end }}
 
 {{/* Where the policy file is; empty: the policy is built in. */}}
@@ -117,40 +87,21 @@ write `severity: {change/loses-traces: error}` and `lossMode: enforce` in that f
 {{- end }}
 {{- end }}
 
-{{/* A preset as YAML; takes {root, name}. scrape-gossip-ring differs from the default only in annotations. */}}
-{{- define "tempo-admission.preset" -}}
-{{- $preset := .root.Files.Get "files/policy.yaml" | fromYaml }}
-{{- if eq (toString .name) "recommended" }}
-{{- $more := .root.Files.Get "files/recommended.yaml" | fromYaml }}
-{{- $_ := mergeOverwrite (first $preset.configs) (first $more.configs) }}
-{{- $_ := mergeOverwrite $preset (omit $more "configs") }}
-{{- end }}
-{{- toYaml $preset }}
-{{- end }}
-
 {{/*
-The policy as far as the chart needs it, as JSON: {extends, recognize, exempt, rules, rollouts, namespaceModes, strictUpdates, refusesLosses,
-hasRuleForTemposFiles}.
+The policy as far as the chart needs it, as JSON: {extends, mode, recognize, exempt, exemptsUsers, rules, rollouts, namespaceModes,
+refusesLosses, hasRuleForTemposFiles}.
 The rules are merged as the program merges them, without those that are off, and have a `section` and a `mode`.
-The chart cannot read policy.existingConfigMap.
+The presets differ only in annotations, so one file serves for all. The chart cannot read policy.existingConfigMap.
 */}}
 {{- define "tempo-admission.policy" -}}
 {{- $own := include "tempo-admission.policyText" . | default (printf "extends: %s" .Values.policy.preset) | include "tempo-admission.readPolicy" | fromJson }}
-{{- $preset := ternary (include "tempo-admission.preset" (dict "root" . "name" $own.extends) | fromYaml) (dict "mode" "audit") (hasKey $own "extends") }}
+{{- $preset := ternary (.Files.Get "files/policy.yaml" | fromYaml) (dict "mode" "audit") (hasKey $own "extends") }}
 {{- $mode := dig "mode" $preset.mode $own | toString }}
 {{- $rules := list }}
 {{- range $section := list "services" "tenants" "configs" }}
 {{- $merged := dict }}
-{{- $named := dict }}
-{{- range get $own $section | default list }}
-{{- $_ := set $named (toString .name) (not (hasKey . "selector")) }}
-{{- end }}
 {{- range get $preset $section | default list }}
-{{- if ne (toString .mode) "off" }}
-{{- $_ := set $merged .name (set . "mode" (include "tempo-admission.lowerMode" (list (.mode | default $mode) $mode))) }}
-{{- else if get $named .name }}{{/* An optional rule is on if the policy names it without a selector. */}}
 {{- $_ := set $merged .name (set . "mode" $mode) }}
-{{- end }}
 {{- end }}
 {{- range get $own $section | default list }}
 {{- $name := toString .name }}
@@ -158,7 +109,9 @@ The chart cannot read policy.existingConfigMap.
 {{- fail (printf "the new rule '%s' in %s needs a selector, such as selector: {matchLabels: {app.kubernetes.io/name: tempo}}; to change a built-in rule, name one of %s" $name $section (keys $merged | sortAlpha | join ", ")) }}
 {{- end }}
 {{- $inherited := get $merged $name | default dict }}
-{{- if or (hasKey . "key") (hasKey . "keys") }}{{/* They are two spellings of one setting. */}}
+{{- if and (eq $name "http-port-metrics") (hasKey . "selector") }}{{/* Such a rule replaces the built-in one. */}}
+{{- $inherited = dict }}
+{{- else if or (hasKey . "key") (hasKey . "keys") }}{{/* They are two spellings of one setting. */}}
 {{- $inherited = omit $inherited "key" "keys" }}
 {{- end }}
 {{- $_ := set $merged $name (mergeOverwrite $inherited .) }}
@@ -177,7 +130,7 @@ The chart cannot read policy.existingConfigMap.
 {{- range $key, $value := ternary $own.recognize dict (kindIs "map" $own.recognize) }}
 {{- $_ := set $recognize $key $value }}
 {{- end }}
-{{- /* The modes of the rules for workloads and for tempo-operator follow the policy's if it judges tempo.yaml. */}}
+{{- /* The rule for workloads has the policy's mode if a rule judges tempo.yaml, and that for tempo-operator if one judges either file. */}}
 {{- $inherited := "off" }}
 {{- $hasRuleForTemposFiles := false }}
 {{- range $rules }}
@@ -186,12 +139,19 @@ The chart cannot read policy.existingConfigMap.
 {{- $inherited = ternary $mode $inherited (eq .section "configs") }}
 {{- end }}
 {{- end }}
-{{- $operator := ternary (list $mode $preset.operatorMode) (list $inherited "warn") (hasKey $preset "operatorMode") }}
 {{- $rollouts := dict "workloads" (dig "workloadMode" $inherited $own | toString)
-      "operator" (dig "operatorMode" (include "tempo-admission.lowerMode" $operator) $own | toString) }}
-{{- $severity := merge (ternary $own.severity dict (kindIs "map" $own.severity)) ($preset.severity | default dict) }}
-{{- $refusesLosses := and (eq (get $severity "change/loses-traces" | toString) "error") (eq (dig "lossMode" $mode $own | toString) "enforce") }}
-{{- toJson (dict "strictUpdates" (dig "strictUpdates" $preset.strictUpdates $own) "refusesLosses" $refusesLosses
+      "operator" (dig "operatorMode" (ternary $mode "off" $hasRuleForTemposFiles) $own | toString) }}
+{{- /* Only the rules for files find a loss, and by default the strictest of their modes and the policy's applies to it. */}}
+{{- $modesOfFiles := list }}
+{{- range $rules }}
+{{- if ne .section "services" }}
+{{- $modesOfFiles = append $modesOfFiles .mode }}
+{{- end }}
+{{- end }}
+{{- $lossMode := dig "lossMode" (ternary "enforce" $mode (has "enforce" $modesOfFiles)) $own | toString }}
+{{- $lossSeverity := ternary $own.severity dict (kindIs "map" $own.severity) | dig "change/loses-traces" "error" | toString }}
+{{- $refusesLosses := and (not (empty $modesOfFiles)) (eq $lossMode "enforce") (eq $lossSeverity "error") }}
+{{- toJson (dict "mode" $mode "exemptsUsers" (not (empty ($own.exempt).users)) "refusesLosses" $refusesLosses
       "hasRuleForTemposFiles" $hasRuleForTemposFiles "extends" $own.extends "recognize" $recognize "exempt" $exempt "rules" $rules "rollouts" $rollouts
       "namespaceModes" (ternary $own.namespaceModes list (kindIs "slice" $own.namespaceModes))) }}
 {{- end }}

@@ -10,8 +10,8 @@ which Helm can sort and compare. `nameLabel` is the requirement for Tempo's name
 {{/* The presets' webhooks, by name. */}}
 {{- define "tempo-admission.forms" -}}
 services: {resource: services, label: app.kubernetes.io/name In tempo, files: []}
-overrides: {resource: configmaps, label: app.kubernetes.io/name In tempo, files: [overrides.yaml], condition: has-overrides, closes: true}
-tenants: {resource: configmaps, label: tempo-admission.io/tenants In true, files: [tenants.yaml], condition: has-tenants, closes: true}
+overrides: {resource: configmaps, label: app.kubernetes.io/name In tempo, files: [overrides.yaml], condition: has-overrides}
+tenants: {resource: configmaps, label: tempo-admission.io/tenants In true, files: [tenants.yaml], condition: has-tenants}
 config: {resource: configmaps, label: app.kubernetes.io/name In tempo, files: [tempo.yaml], condition: has-config}
 config-secrets: {resource: secrets, label: app.kubernetes.io/name In tempo, files: [tempo.yaml], condition: has-config}
 {{- end }}
@@ -41,8 +41,8 @@ config-secrets: {resource: secrets, label: app.kubernetes.io/name In tempo, file
 {{- range ternary (list $name "config-secrets") (list $name) (and (eq $name "config") (eq (toString $rule.secrets) "true")) }}
 {{- $form := get $forms . }}
 {{- $suffix := ternary "secrets" (ternary "rule" "by-name" (hasKey $rule "selector")) (eq $form.resource "secrets") }}
-{{- $closes := and (eq $form.resource "configmaps") (or $form.closes $policy.strictUpdates) (eq $rule.mode "enforce") }}
-{{- $all = append $all (merge (dict "name" (printf "%s.%s" (get $stems (toString $rule.name)) $suffix) "form" . "closed" (not (not $closes))) $selection) }}
+{{- $closes := and (ne $form.resource "services") (eq $rule.mode "enforce") }}
+{{- $all = append $all (merge (dict "name" (printf "%s.%s" (get $stems (toString $rule.name)) $suffix) "form" . "closed" $closes) $selection) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -225,13 +225,10 @@ closed only if one enforcing rule selects all that it sends.
 {{- if ne .rollouts.workloads "off" }}
 {{- $nameLabel := "app.kubernetes.io/name In tempo" }}
 {{- $runsTempo := "object.spec.template.spec.containers.exists(c,\n  (c.?command.orValue([]) + c.?args.orValue([])).exists(a, a.contains('config.file')))" }}
-{{- $changesPods := "oldObject == null || object.spec.template.spec != oldObject.spec.template.spec" }}
-{{- if .strictUpdates }}
-{{- $changesPods = `oldObject == null || object.spec.template != oldObject.spec.template ||
+{{- $changesPods := `oldObject == null || object.spec.template != oldObject.spec.template ||
 (oldObject.spec.?replicas.orValue(1) == 0 && object.spec.?replicas.orValue(1) > 0) ||
 (object.spec.?replicas.orValue(1) < oldObject.spec.?replicas.orValue(1) &&
   object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete')` }}
-{{- end }}
 {{- $_ := set $all "workloads" (merge (dict "name" "workloads" "resource" "workloads" "labels" (list $nameLabel)
       "conditions" (list (dict "name" "runs-tempo" "expression" $runsTempo) (dict "name" "changes-pods" "expression" $changesPods))) $base) }}
 {{- if and .recognize.charts .hasRuleForTemposFiles }}

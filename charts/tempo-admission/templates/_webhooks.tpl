@@ -16,6 +16,19 @@
 {{- end }}
 
 {{/*
+Not empty if the value `webhooks` sends a tempo.yaml in ConfigMaps but no Secret, although the policy checks Secrets. For
+policy.existingConfigMap, which the chart cannot read, the preset stands in.
+*/}}
+{{- define "tempo-admission.lacksWebhookForSecrets" -}}
+{{- $own := (.Values.webhooks).validating | toJson }}
+{{- if and (contains `"name":"has-config"` $own) (not (contains `"resources":["secrets"]` $own)) }}
+{{- range (include "tempo-admission.policy" . | fromJson).rules }}
+{{- if eq (toString .secrets) "true" }}lacks{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/*
 The API server calls mutating webhooks one after the other. So that the waits for a hanging server do not add up with each rule, one
 takes the place of all for a resource as soon as a rule has a webhook of its own. Only such a webhook has a dot in its name.
 */}}
@@ -151,6 +164,7 @@ for a validating webhook that fails open: any longer wait would fail the write a
 */}}
 {{- define "tempo-admission.webhookList" -}}
 {{- $values := .root.Values }}
+{{- $failurePolicy := (include "tempo-admission.failurePolicy" .root | fromJson).value }}
 {{- $webhooks := list }}
 {{- range .webhooks }}
 {{- if and $values.rolloutsFailClosed (has .name (list "workloads.tempo-admission.io" "workloads-by-chart.tempo-admission.io")) }}
@@ -160,7 +174,7 @@ for a validating webhook that fails open: any longer wait would fail the write a
 {{- end }}
 {{- end }}
 {{- range $webhook := $webhooks }}
-{{- if eq $values.failurePolicy "Ignore" }}
+{{- if eq $failurePolicy "Ignore" }}
 {{- $_ := set . "failurePolicy" "Ignore" }}
 {{- end }}
 {{- if ($values.events).enabled }}
@@ -216,13 +230,6 @@ those two fields, and the API server refuses the configuration as incomplete. He
 {{- toJson $sorted }}
 {{- end }}
 
-{{/* Not empty if rollouts fail closed. They do not where the policy is known to refuse no workload. */}}
-{{- define "tempo-admission.closesRollouts" -}}
-{{- if and .Values.rolloutsFailClosed (eq .Values.failurePolicy "Fail") }}
-{{- if or .Values.policy.existingConfigMap (eq (include "tempo-admission.policy" . | fromJson).rollouts.workloads "enforce") }}closed{{ end }}
-{{- end }}
-{{- end }}
-
 {{/*
 Makes two webhooks of one for workloads, and each write goes to one of them. The second can fail closed, and gets the writes that come
 with a tempo.yaml: a creation, or a new checksum. Takes [root, webhook].
@@ -232,10 +239,16 @@ with a tempo.yaml: a creation, or a new checksum. Takes [root, webhook].
 {{- $newConfig := `oldObject == null || ['checksum/config', 'tempo.grafana.com/config.hash'].exists(k,
   object.spec.template.?metadata.?annotations[?k].orValue('') != oldObject.spec.template.?metadata.?annotations[?k].orValue(''))` }}
 {{- $sameConfig := deepCopy $webhook }}
-{{- $_ := set $sameConfig "matchConditions" (append $webhook.matchConditions (dict "name" "same-config" "expression" (printf "!(%s)" $newConfig))) }}
+{{- $_ := set $sameConfig "matchConditions" (append ($webhook.matchConditions | default list) (dict "name" "same-config" "expression" (printf "!(%s)" $newConfig))) }}
 {{- $failurePolicy := ternary "Ignore" "Fail" (include "tempo-admission.closesRollouts" (first .) | empty) }}
 {{- $rollouts := merge (dict "name" (replace "workloads" "rollouts" $webhook.name) "failurePolicy" $failurePolicy) $webhook }}
-{{- $_ = set $rollouts "matchConditions" (append (initial $webhook.matchConditions) (dict "name" "new-config" "expression" $newConfig)) }}
+{{- $conditions := list }}
+{{- range $webhook.matchConditions }}
+{{- if ne .name "changes-pods" }}{{/* A new checksum implies it. */}}
+{{- $conditions = append $conditions . }}
+{{- end }}
+{{- end }}
+{{- $_ = set $rollouts "matchConditions" (append $conditions (dict "name" "new-config" "expression" $newConfig)) }}
 {{- list $sameConfig $rollouts | toYaml }}
 {{- end }}
 

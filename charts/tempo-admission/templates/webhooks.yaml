@@ -3,8 +3,6 @@
 because editors also hold a file of changes to it. */ -}}
 {{- if not .Values.mode }}
 {{- fail "mode is empty: write audit, warn, enforce or \"off\", or remove the key" }}
-{{- else if not .Values.failurePolicy }}
-{{- fail "failurePolicy is empty: write Ignore or Fail, or remove the key" }}
 {{- end }}
 {{- range list "timeoutSeconds" "policy" "namespaceSelector" "objectSelector" "certificates" "image" "commonLabels" "containerPort" "metricsPort"
       "hostNetwork" "service" "workers" "podAnnotations" "podLabels" "podDisruptionBudget" "serviceAccount" "networkPolicy" "serviceMonitor"
@@ -16,6 +14,7 @@ because editors also hold a file of changes to it. */ -}}
 {{- $caBundle := "" }}
 {{- if eq .Values.certificates.source "secret" }}
 {{- $caBundle = include "tempo-admission.givenCa" . | b64enc }}
+{{- include "tempo-admission.refuseWrongCa" . }}
 {{- else if eq .Values.certificates.source "helm" }}
 {{- $made := include "tempo-admission.madeByHelm" . | fromYaml }}
 {{- $caBundle = dig "serving" "data" "ca.crt" "" $made }}

@@ -8,8 +8,9 @@ tests:
   asserts:
   - hasDocuments: {count: 0}
 
-- it: lets nothing out of the pods
+- it: lets nothing out of pods that read no ConfigMaps
   template: networkpolicy.yaml
+  set: {readConfigMaps.enabled: false}
   asserts:
   - contains: {path: spec.policyTypes, content: Egress}
   - notExists: {path: spec.egress}

@@ -2,7 +2,8 @@ suite: reading ConfigMaps
 release: {name: guard, namespace: platform}
 set: {certificates.source: openshift}
 tests:
-- it: grants nothing by default
+- it: grants nothing if it is turned off
+  set: {readConfigMaps.enabled: false}
   asserts: &nothing
   - {template: role.yaml, hasDocuments: {count: 0}}
   - {template: networkpolicy.yaml, notExists: {path: spec.egress}}
@@ -13,23 +14,30 @@ tests:
   set: {readConfigMaps: null}
   asserts: *nothing
 
+- it: grants nothing to a service account that is brought without a name
+  set: {serviceAccount.create: false}
+  asserts: *nothing
+
+- it: grants nothing to a service account that is named default
+  set: {serviceAccount: {create: false, name: default}}
+  asserts: *nothing
+
 - it: gives the pods the flag and a token
   template: deployment.yaml
-  set: {readConfigMaps.enabled: true}
   asserts:
   - equal: {path: spec.template.spec.automountServiceAccountToken, value: true}
   - contains: {path: "spec.template.spec.containers[0].args", content: --read-configmaps}
 
 - it: grants get on ConfigMaps alone, to the account of the pods
   template: role.yaml
-  set: {readConfigMaps.enabled: true, serviceAccount: {create: false, name: mine}}
+  set: {serviceAccount: {create: false, name: mine}}
   asserts:
   - documentIndex: 0
     equal: {path: rules, value: [{apiGroups: [""], resources: [configmaps], verbs: [get]}]}
   - documentIndex: 1
     equal: {path: subjects, value: [{kind: ServiceAccount, name: mine, namespace: platform}]}
 
-- it: grants nothing to the default account
+- it: refuses to turn it on for the default account
   template: role.yaml
   set: {readConfigMaps.enabled: true, serviceAccount.create: false}
   asserts:
@@ -37,7 +45,6 @@ tests:
 
 - it: opens the usual ports of an API server
   template: networkpolicy.yaml
-  set: {readConfigMaps.enabled: true}
   asserts: &usual
   - equal: {path: spec.egress, value: [{ports: [{port: 443}, {port: 6443}, {port: 8443}]}]}
 
@@ -50,7 +57,6 @@ tests:
   template: networkpolicy.yaml
   set:
     readConfigMaps:
-      enabled: true
       egress: &rules [{to: [{ipBlock: {cidr: 192.0.2.0/28}}], ports: [{port: 16443}]}]
   asserts:
   - equal: {path: spec.egress, value: *rules}
