@@ -25,7 +25,7 @@ spec:
       description: Tempo version to check for, in quotes ("2.10"); if empty, that of .tempo-admission.yaml, or else what the manifests say
       default: ""
     fail-on:
-      description: What fails the job (error, warning, not-judged, loss or never), or a list such as warning,loss; loss is a change that loses stored traces, or may. If empty, that of .tempo-admission.yaml in the base, or else error
+      description: What fails the job (error, outage, warning, not-judged, loss or never), or a list such as warning,loss. If empty, that of .tempo-admission.yaml in the base, or else outage, which covers errors, outages and a certain loss of traces; loss adds a possible one
       default: ""
     only-new:
       description: Whether the job fails only for findings that the base does not have
@@ -96,8 +96,8 @@ spec:
       fail_on=${TEMPO_ADMISSION_FAIL_ON// /}
       causes=,$fail_on,
       if [[ " ${arguments[*]}" != *" --base"* && -z ${TEMPO_ADMISSION_BASE:-} ]]; then
-        # The flag refuses `loss` without a base, so only the run that decides about losses gets that word.
-        others=${causes//,loss,/,error,}
+        # The flag refuses `loss` without a base, so the other runs get the default in its place.
+        others=${causes//,loss,/,outage,}
         export TEMPO_ADMISSION_FAIL_ON=${others:1:-1}
         if [[ -z ${commit//0/} ]]; then
           echo "This pipeline has no base, so losses were not looked for."
@@ -127,10 +127,11 @@ spec:
         # Some flags of `check` mean nothing to `tenants`.
         tenants "${arguments[@]}" 2>/dev/null || tenants 2>/dev/null || echo "The tenants could not be compared."
         printf '\nNew findings:\n'
-        if [[ $causes == *,loss,* || ${#reported[@]} != 0 ]]; then
-          decide --base "$base" ${fail_on:+"--fail-on=$fail_on"}
-        else
-          check --base "$base" || true
+        decide --base "$base" ${fail_on:+"--fail-on=$fail_on"}
+        # Some paths and flags rule out a comparison. That counts like a base that cannot be fetched.
+        if [[ $status == 2 && ${#reported[@]} == 0 && $causes != *,loss,* ]]; then
+          echo "warning: the change could not be compared with its base, so a loss cannot be ruled out"
+          status=0
         fi
         if ((${#reported[@]} == 0)); then printf '\nAll findings:\n'; fi
       fi

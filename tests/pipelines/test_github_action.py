@@ -9,6 +9,7 @@ from workspace import (
     BAD,
     BINARY,
     COMMIT,
+    FAILURE_CASES,
     GOOD,
     LONG,
     LOSS,
@@ -154,12 +155,11 @@ def test_without_the_base_all_findings_count(folder, overrides, status):
     assert done.returncode == status and "could not be fetched" in done.stdout, done.stdout
 
 
-@pytest.mark.parametrize(("inputs", "status"), [
-    ({}, 0), ({"fail_on": "loss"}, 1), ({"fail_on": "not-judged,loss", "only_new": True}, 1),
-    ({"fail_on": "loss", "event": "push"}, 1), ({"fail_on": "loss", "event": "merge_group"}, 1)], ids=str)
-def test_a_loss_starts_the_summary_and_fails_on_request(folder, inputs, status):
+@pytest.mark.parametrize("inputs", [
+    {}, {"fail_on": "loss"}, {"fail_on": "not-judged, loss", "only_new": True}, {"event": "push"}, {"event": "merge_group"}], ids=str)
+def test_a_loss_starts_the_summary_and_fails(folder, inputs):
     done = act(folder, SHORT, base=LONG, **inputs)
-    assert done.returncode == status and (uploaded(folder) is None) == (inputs.get("event") == "merge_group"), done.stdout
+    assert done.returncode == 1 and (uploaded(folder) is None) == (inputs.get("event") == "merge_group"), done.stdout
     assert re.search(rf"Summary - ### New findings\s+\*\*This change may lose stored traces[^#]*{LOSS}", done.stdout), done.stdout
 
 
@@ -170,6 +170,13 @@ def test_a_loss_starts_the_summary_and_fails_on_request(folder, inputs, status):
 def test_failing_on_losses_where_none_is_found(folder, overrides, base, base_is_in, status, said):
     done = act(folder, overrides, base=base, base_is_in=base_is_in, fail_on="loss")
     assert done.returncode == status and said in done.stdout, done.stdout
+
+
+@pytest.mark.parametrize("case", FAILURE_CASES)
+def test_what_fails_the_job(folder, case):
+    base, overrides, inputs, status = FAILURE_CASES[case]
+    done = act(folder, overrides, base=base, **inputs)
+    assert done.returncode == status and "New findings:" in done.stdout, done.stdout
 
 
 @pytest.mark.parametrize("case", SETTINGS_CASES)

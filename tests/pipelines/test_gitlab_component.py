@@ -8,6 +8,7 @@ import pytest
 from workspace import (
     BAD,
     COMMIT,
+    FAILURE_CASES,
     GOOD,
     LONG,
     LOSS,
@@ -105,15 +106,15 @@ def test_an_archive_that_is_not_the_released_one_is_not_run(folder):
 
 
 @pytest.mark.parametrize("kind", ["merge request", "merged results", "branch", "default branch"])
-def test_a_loss_fails_on_request(folder, kind):
-    done = pipeline(folder, SHORT, base=LONG, kind=kind, fail_on="loss")
+def test_a_loss_fails(folder, kind):
+    done = pipeline(folder, SHORT, base=LONG, kind=kind)
     assert done.returncode == 1 and LOSS in done.stdout, done.stdout
 
 
-def test_a_loss_comes_first_and_passes_by_default(folder):
+def test_a_loss_comes_first(folder):
     doubtful = "    metrics_generator: {remote_write_headers: {X-Scope-OrgID: all}}\n"
     done = pipeline(folder, SHORT + doubtful, base=LONG + doubtful)
-    assert done.returncode == 0 and re.search(rf"What changes for tenants:\n.*{LOSS}", done.stdout), done.stdout
+    assert done.returncode == 1 and re.search(rf"What changes for tenants:\n.*{LOSS}", done.stdout), done.stdout
     assert codes(folder) == ["change/loses-traces", "overrides/foreign-org-id"]
 
 
@@ -133,6 +134,13 @@ def test_a_missing_base_fails_nothing_by_default(folder):
 def test_only_new_findings_fail_on_request(folder, base, status):
     done = pipeline(folder, BAD, base=base, only_new=True)
     assert done.returncode == status and ("overrides/unknown-field" in codes(folder)) == bool(status), done.stdout
+
+
+@pytest.mark.parametrize("case", FAILURE_CASES)
+def test_what_fails_the_job(folder, case):
+    base, overrides, inputs, status = FAILURE_CASES[case]
+    done = pipeline(folder, overrides, base=base, **inputs)
+    assert done.returncode == status and "New findings:" in done.stdout, done.stdout
 
 
 @pytest.mark.parametrize("case", SETTINGS_CASES)

@@ -3,7 +3,7 @@
 import os
 
 import pytest
-from workspace import BAD, BINARY, GOOD, ROOT, VERSION, config_map, repository, run, snippet, write
+from workspace import BAD, BINARY, GOOD, OUTAGE, ROOT, VERSION, config_map, repository, run, snippet, write
 
 CONFIG = ".pre-commit-config.yaml"
 HOOKS = ".pre-commit-hooks.yaml"
@@ -40,4 +40,12 @@ def test_a_bad_file_is_not_committed(commit, name, bad, good):
     refused = commit(name, bad)
     assert refused.returncode == 1 and "error: unknown field" in refused.stdout, refused.stdout
     accepted = commit(name, good)
+    assert accepted.returncode == 0, accepted.stdout
+
+
+@pytest.mark.parametrize(("name", "wrap"), [("clusters/tempo.yaml", config_map), ("overrides.yaml", str)], ids=["manifest", "overrides"])
+def test_an_outage_is_not_committed(commit, name, wrap):
+    refused = commit(name, wrap(OUTAGE))
+    assert refused.returncode == 1 and "because of an outage: overrides/no-rate-limit" in refused.stdout, refused.stdout
+    accepted = commit(name, wrap(GOOD))
     assert accepted.returncode == 0, accepted.stdout

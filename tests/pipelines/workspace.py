@@ -16,7 +16,10 @@ COMMIT = "0123456789abcdef0123456789abcdef01234567"  # for the page's COMMIT
 LIMITS = "{rate_limit_bytes: 15000000, burst_size_bytes: 20000000}"
 GOOD = f"overrides:\n  team-a:\n    ingestion: {LIMITS}\n"
 BAD = GOOD.replace("rate_limit_bytes", "rate_limit_byte")
+OUTAGE = GOOD.replace(", burst_size_bytes: 20000000", "")
 LONG, SHORT = (f"{GOOD}    compaction: {{block_retention: {hours}h}}\n" for hours in (600, 120))
+# Without a retention of its own, the tenant gets that of a tempo.yaml that the repository does not have.
+MAY_LOSE = GOOD
 LOSS = "would fall from 25d to 5d"
 SETTINGS = ".tempo-admission.yaml"
 # (the base's settings, the change's, the base's overrides, the change's, inputs, exit code)
@@ -24,7 +27,17 @@ SETTINGS_CASES = {
     "the file's fail-on is used": ("fail-on: never", "fail-on: never", GOOD, BAD, {}, 0),
     "an input wins": ("fail-on: never", "fail-on: never", GOOD, BAD, {"fail_on": "error"}, 1),
     "a change cannot let itself pass": ("", "{fail-on: never, exclude: clusters}", GOOD, BAD, {}, 1),
-    "the base asks for losses": ("fail-on: loss", "", LONG, SHORT, {}, 1),
+    "the base asks for losses": ("fail-on: loss", "", LONG, MAY_LOSE, {}, 1),
+}
+# (the base's overrides, the change's, inputs, exit code)
+FAILURE_CASES = {
+    "an old outage fails": (OUTAGE, OUTAGE, {}, 1),
+    "an old outage fails with loss too": (OUTAGE, OUTAGE, {"fail_on": "loss"}, 1),
+    "an old outage passes with only-new": (OUTAGE, OUTAGE, {"only_new": True}, 0),
+    "an old outage passes with error": (OUTAGE, OUTAGE, {"fail_on": "error"}, 0),
+    "a possible loss passes": (LONG, MAY_LOSE, {}, 0),
+    "a loss passes with never": (LONG, SHORT, {"fail_on": "never"}, 0),
+    "a flag that rules out a comparison passes": (GOOD, GOOD, {"args": "--fix --diff"}, 0),
 }
 
 

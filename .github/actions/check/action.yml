@@ -13,7 +13,7 @@ inputs:
     description: Tempo version to check for, in quotes ("2.10"); if empty, that of .tempo-admission.yaml, or else what the files say
     default: ""
   fail-on:
-    description: What fails the job (error, warning, not-judged, loss or never), or a list such as warning,loss; loss is a change that loses stored traces, or may. If empty, that of .tempo-admission.yaml in the base, or else error
+    description: What fails the job (error, outage, warning, not-judged, loss or never), or a list such as warning,loss. If empty, that of .tempo-admission.yaml in the base, or else outage, which covers errors, outages and a certain loss of traces; loss adds a possible one
     default: ""
   only-new:
     description: Whether a pull request fails only for findings that its base does not have
@@ -99,7 +99,7 @@ runs:
           echo "directory=$base" >>"$GITHUB_OUTPUT"
         else
           echo "missing=true" >>"$GITHUB_OUTPUT"
-          echo "::warning::the base of the change could not be fetched, so all findings count; check out with fetch-depth: 0"
+          echo "::warning::the base of the change could not be fetched, so all findings count and a loss cannot be ruled out; check out with fetch-depth: 0"
         fi
 
     - name: Check
@@ -125,18 +125,19 @@ runs:
         tenants() { "$program" tenants "$@" --base "$BASE" --format markdown -- "${paths[@]}" || (($? == 1)); }
         # A change cannot let itself pass: in every run, `fail-on` and the excludes of the settings file are those of the base.
         export TEMPO_ADMISSION_SETTINGS_BASE=$BASE
-        deciding=()
+        only_new=false
         if [[ -n $BASE ]]; then
           # A directory that the pull request adds is empty in the base.
           for path in "${paths[@]}"; do
             if [[ -d $path && /$path/ != */../* ]]; then mkdir -p -- "$BASE/$path" || true; fi
           done
-          if [[ $ONLY_NEW == true ]]; then deciding=(--base "$BASE"); fi
+          if [[ $ONLY_NEW == true ]]; then only_new=true; fi
         fi
-        if [[ -n $FAIL_ON ]]; then
-          # The flag refuses `loss` without a base, so only the run that decides about losses gets that word.
-          causes=,${FAIL_ON// /},
-          others=${causes//,loss,/,error,}
+        fail_on=${FAIL_ON// /}
+        if [[ -n $fail_on ]]; then
+          # The flag refuses `loss` without a base, so the other runs get the default in its place.
+          causes=,$fail_on,
+          others=${causes//,loss,/,outage,}
           export TEMPO_ADMISSION_FAIL_ON=${others:1:-1}
         else
           unset TEMPO_ADMISSION_FAIL_ON
@@ -144,20 +145,22 @@ runs:
         fi
         status=0
         decide() { check "$@" || status=$(($? > status ? $? : status)); }
-        if [[ $causes != *,loss,* ]]; then
-          decide "${deciding[@]}"
-        elif [[ -n $BASE ]]; then
-          decide --base "$BASE" ${FAIL_ON:+"--fail-on=$FAIL_ON"}
-          if ((${#deciding[@]} == 0)); then decide; fi
-        else
-          if [[ -n $BASE_IS_MISSING ]]; then
-            echo "::error::fail-on has loss, and without the base a loss cannot be ruled out"
-            status=1
-          else
-            echo "::notice::this event has no base, so losses were not looked for"
+        if [[ -n $BASE ]]; then
+          echo "New findings:"
+          decide --base "$BASE" ${fail_on:+"--fail-on=$fail_on"}
+          # Some paths and flags rule out a comparison. That counts like a base that cannot be fetched.
+          if [[ $status == 2 && $only_new == false && $causes != *,loss,* ]]; then
+            echo "::warning::the change could not be compared with its base, so a loss cannot be ruled out"
+            status=0
           fi
-          decide
+          if [[ $only_new == false ]]; then printf '\nAll findings:\n'; fi
+        elif [[ $causes == *,loss,* && -n $BASE_IS_MISSING ]]; then
+          echo "::error::fail-on has loss, and without the base a loss cannot be ruled out"
+          status=1
+        elif [[ $causes == *,loss,* ]]; then
+          echo "::notice::this event has no base, so losses were not looked for"
         fi
+        if [[ $only_new == false ]]; then decide; fi
         printf '%s\n' "status=$status" "sarif=$sarif" >>"$GITHUB_OUTPUT"
         # The first run has reported what went wrong.
         {
@@ -168,9 +171,9 @@ runs:
             # Some flags of `check` mean nothing to `tenants`.
             changes=$(tenants "${arguments[@]}") || changes=$(tenants) || changes="The tenants could not be compared."
             printf '%s\n\n' "$changes"
-            if ((${#deciding[@]} == 0)); then printf '### All findings\n\n'; fi
+            if [[ $only_new == false ]]; then printf '### All findings\n\n'; fi
           fi
-          if ((${#deciding[@]} == 0)); then check --format markdown || true; fi
+          if [[ $only_new == false ]]; then check --format markdown || true; fi
         } >>"$GITHUB_STEP_SUMMARY" 2>/dev/null
         # Always all findings: code scanning closes the alerts that are left out.
         check --format sarif >"$sarif" 2>/dev/null || true
