@@ -4,11 +4,12 @@ import os
 import signal
 from unittest import mock
 
+from comparison import compare
+from fake_api_server import Scanner
 from support import program
 
 VOLATILE = {"time", "microseconds"}
 start, post, end = program.Serve.__init__, program.Serve.post, program.Serve.__exit__
-compared = []
 
 
 def start_both(server, certs, log_file, *arguments, **options):
@@ -16,19 +17,18 @@ def start_both(server, certs, log_file, *arguments, **options):
     for one, build, log in ((server, "NEW", log_file), (server.twin, "OLD", f"{log_file}.old")):
         with mock.patch.object(program, "BINARY", os.environ[build]):
             start(one, certs, log, *arguments, **options)
-    server.twin_connection = server.twin.connect()
+    server.twin_connections = {None: None}
 
 
 def post_to_both(server, phase, body, connection=None, seconds=10):
-    def answers():
-        return post(server, phase, body, connection, seconds), post(server.twin, phase, body, server.twin_connection, seconds)
+    if connection not in server.twin_connections:
+        server.twin_connections[connection] = server.twin.connect(connection.timeout)
+    ends = {"NEW": (server, connection), "OLD": (server.twin, server.twin_connections[connection])}
 
-    new, old = answers()
-    if new.bytes != old.bytes:  # The record of a change has the second in it.
-        new, old = answers()
-    assert (new.status, new.bytes) == (old.status, old.bytes)
-    compared.append(phase)
-    return new
+    def call(build):
+        return post(ends[build][0], phase, body, ends[build][1], seconds)
+
+    return compare("answers", call, lambda answer: f"{answer.status} {answer.bytes}")
 
 
 def signal_both(server, number):
@@ -37,7 +37,7 @@ def signal_both(server, number):
         return one.metric("tempo_admission_reloads_total", what="policy")
 
     for one in (server, server.twin):
-        before = reloads(one)
+        before = reloads(one) if number == signal.SIGHUP else 0
         one.process.send_signal(number)
         if number == signal.SIGHUP:
             program.wait_until(lambda one=one, before=before: reloads(one) > before, "the policy is loaded")
@@ -59,8 +59,5 @@ def end_both(server, *_):
 
 
 program.Serve.__init__, program.Serve.post, program.Serve.__exit__ = start_both, post_to_both, end_both
+Scanner.signal = program.Serve.signal  # `scan --every` gets no twin.
 program.Serve.signal = signal_both
-
-
-def pytest_terminal_summary(terminalreporter):
-    terminalreporter.write_line(f"{len(compared)} answers of the two servers were equal")
