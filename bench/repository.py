@@ -3,7 +3,7 @@
 
 The repository is like those of Flux users: each application has a release, a source, a kustomization and some objects,
 and few of them mention Tempo. Of 1,332 files, one application is Tempo. Further tables have many releases in one file, the
-time to refuse a file that is past a limit, `tenants` beside `check`, `tenants --base` as the installations grow, the HTML
+time to refuse a file or kustomizations past a limit, `tenants` beside `check`, `tenants --base` as the installations grow, the HTML
 report beside the text, and `--render` beside Helm alone.
 """
 import concurrent.futures
@@ -187,6 +187,31 @@ def print_refusals(program: str, runs: int) -> None:
                   f"{max(mib for _, mib in taken):10.1f}", flush=True)
 
 
+def write_nested_kustomizations(root: pathlib.Path, levels: int) -> None:
+    """Both folders of each level include both of the next, so each level doubles the inclusions."""
+    (root / "base").mkdir(parents=True)
+    for name, text in application(0).items():
+        (root / "base" / name).write_text(text)
+    for level in range(levels):
+        included = [f"../{level + 1}-a", f"../{level + 1}-b"] if level + 1 < levels else ["../base"]
+        for side in "ab":
+            (root / f"{level}-{side}").mkdir()
+            (root / f"{level}-{side}" / "kustomization.yaml").write_text(json.dumps({"resources": included}))
+
+
+def print_inclusions(program: str, runs: int) -> None:
+    """Reporting too many inclusions should cost about as much as following a few."""
+    print(f"\n{'nested kustomizations':26}{'ms':>9}{'MiB':>8}{'/4 levels: time':>17}{'memory':>8}")
+    with tempfile.TemporaryDirectory() as temporary:
+        roots = {levels: pathlib.Path(temporary, str(levels)) for levels in (4, 18, 30)}
+        costs = {}
+        for levels, root in roots.items():
+            write_nested_kustomizations(root, levels)
+            costs[levels] = min(measure([program, "check", "."], root) for _ in range(runs))
+    for levels, (seconds, mib) in costs.items():
+        print(f"  {f'{levels} levels':24}{seconds * 1e3:9,.0f}{mib:8.1f}{seconds / costs[4][0]:17.1f}{mib / costs[4][1]:8.2f}", flush=True)
+
+
 def print_renders(program: str, runs: int) -> None:
     """A chart of the user's own with a values file for each environment. Helm alone runs as many at a time as `check` does."""
     helm = shutil.which("helm") or shutil.which("helm", path=TOOLS)
@@ -289,6 +314,7 @@ def print_all(program: str, runs: int) -> None:
     print_releases(program, runs)
     print_monitors(program, runs)
     print_refusals(program, runs)
+    print_inclusions(program, runs)
     print_tenants(program, runs)
     print_page(program, runs)
     print_comparisons(program, runs)

@@ -163,15 +163,13 @@ def print_config_map(fleet, directory, libyaml):
 
 
 def print_edit(fleet, directory, program):
-    """The everyday write: one of 1,000 tenants changes under the preset recommended, which uses both phases."""
-    policy = ["--policy", "preset:recommended"]
+    """The everyday write: one of 1,000 tenants changes, which uses both phases."""
     written = directory / f"{workload.UPDATE}.json"
-    answer = subprocess.run([program, "review", "--phase", "mutate", *policy, written], check=True, capture_output=True).stdout
+    answer = subprocess.run([program, "review", "--phase", "mutate", written], check=True, capture_output=True).stdout
     patched = directory / "patched-update.json"
     patched.write_text(json.dumps(workload.patched(json.loads(written.read_text()), json.loads(answer)), separators=(",", ":")))
-    name, command = fleet.ours
     print_load_head("edit of 1 of 1,000 tenants")
-    with Server(*fleet.limit) as limit, Server(*fleet.constant) as constant, Server(name, command + policy) as ours:
+    with Server(*fleet.limit) as limit, Server(*fleet.constant) as constant, Server(*fleet.ours) as ours:
         for server in (limit, constant, ours):
             server.wait_for_answer(written.read_bytes())
         phases = {path: compare((limit, constant, ours), load.Request(body, path), 8, directory)

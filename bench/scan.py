@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """One pass of `scan` over a real API server, beside a client that only reads the same pages: bench/scan.py PROGRAM
 
-tests/e2e/tools.sh provides the API server. Filling it takes a minute or two.
+tests/e2e/tools.sh provides the API server. Filling it takes a minute or two. The first tables show how the cost grows, and need only
+a mock of the API server.
 """
 
 import http.client
@@ -14,20 +15,26 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests" / "e2e"))
+sys.path.extend(str(Path(__file__).resolve().parents[1] / "tests" / folder) for folder in ("e2e", "functional"))
+from fake_api_server import FakeApiServer  # type: ignore[import-not-found]
 from harness.control_plane import ControlPlane  # type: ignore[import-not-found]
 from harness.objects import monitoring_kind  # type: ignore[import-not-found]
 from harness.reports import report_api  # type: ignore[import-not-found]
 from harness.scanner import access_flags  # type: ignore[import-not-found]
+from support import objects  # type: ignore[import-not-found]
+from support.without_chart import CONFIG  # type: ignore[import-not-found]
 
 RUNS = int(os.environ.get("BENCH_RUNS", "5"))
 NAMESPACES = 100  # each with a Tempo of 100 tenants and nine Services
 CONFIG_MAPS, SERVICES, MONITORS = 100, 50, 7  # in each namespace
 LARGE_CONFIG_MAPS = 200
+EXCEPTIONS = 300
+IN_ONE_NAMESPACE = (500, 5_000)
 TENANTS = "overrides:\n" + "".join(
     f"  team-{n}:\n    ingestion: {{rate_limit_bytes: 1000000, burst_size_bytes: 2000000}}\n" for n in range(100))
 
@@ -113,7 +120,54 @@ def measure(title: str, api: Api, command: list[str]) -> None:
           f"{statistics.median(ratios):10.2f}{peak_mib:10.1f}", flush=True)
 
 
+def cost_of_scan(program: str, stored: list[Any], limits: list[Any]) -> tuple[float, float]:
+    """CPU seconds and peak MiB, each the least of all runs."""
+    with tempfile.TemporaryDirectory() as folder, FakeApiServer(None, Path(folder)) as api:
+        api.store(*stored)
+        policy = Path(folder, "policy.yaml")
+        policy.write_text(json.dumps({"policy": {"preset": "recommended", "tenants": [{"name": "overrides", "limits": limits}]}}))
+        command = ["/usr/bin/time", "--format=%U %S %M", program, "scan", f"--policy={policy}", "--allow-plain-http", *api.flags]
+        runs = [subprocess.run(command, capture_output=True, text=True, check=False) for _ in range(RUNS)]
+    assert all(done.returncode in (0, 1) for done in runs), runs[0].stderr
+    costs = [[float(word) for word in done.stderr.split()[-3:]] for done in runs]
+    return min(user + system for user, system, _ in costs), min(kib for _, _, kib in costs) / 1024
+
+
+def print_exceptions(program: str) -> None:
+    """The exceptions should add less than a fifth to the memory, even if their tenants do not exist."""
+    entry = "{ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 2000000}}"
+    stored = [objects.config_map({"overrides.yaml": "overrides:\n" + "".join(f"  site-{site}-team-{n}: {entry}\n" for n in range(200))},
+                                 objects.with_metadata(namespace=f"site-{site}", uid=str(site))) for site in range(NAMESPACES)]
+    cap = {"path": "ingestion.rate_limit_bytes", "max": 20_000_000}
+    _, plain_mib = cost_of_scan(program, stored, [cap])
+    print(f"\n{f'{EXCEPTIONS} exceptions, 20,000 tenants':42}{'CPU s':>8}{'peak MiB':>10}{'/without':>10}")
+    for title, word in (("each for one tenant", "team"), ("each for a misspelt tenant", "taem")):
+        exceptions = [cap | {"max": 30_000_000 + n, "exception": True, "tenants": [f"site-{n % NAMESPACES}-{word}-{n // NAMESPACES}"]}
+                      for n in range(EXCEPTIONS)]
+        seconds, mib = cost_of_scan(program, stored, [cap, *exceptions])
+        print(f"  {title:40}{seconds:8.2f}{mib:10.1f}{mib / plain_mib:10.2f}", flush=True)
+
+
+def releases_in_one_namespace(count: int, with_workloads: bool) -> Iterator[Any]:
+    for number in range(count):
+        name, own = objects.named(f"tempo-{number}"), objects.TEMPO | {"shard": str(number)}
+        yield objects.service(name, objects.with_spec(selector=own))
+        yield objects.config_map({"tempo.yaml": CONFIG}, name)
+        if with_workloads:
+            yield objects.workload(name, objects.selecting(own), objects.mounting({"conf": f"tempo-{number}"}))
+
+
+def print_one_namespace(program: str) -> None:
+    """Ten times the objects should cost at most twelve times as much."""
+    print(f"\n{'CPU seconds for one namespace':42}{IN_ONE_NAMESPACE[0]:8,}{IN_ONE_NAMESPACE[1]:10,}{'ratio':>10}")
+    for title, with_workloads in (("Services and ConfigMaps", False), ("and a Deployment for each", True)):
+        few, many = (cost_of_scan(program, list(releases_in_one_namespace(count, with_workloads)), [])[0] for count in IN_ONE_NAMESPACE)
+        print(f"  {title:40}{few:8.2f}{many:10.2f}{many / few:10.1f}", flush=True)
+
+
 def main() -> None:
+    print_exceptions(sys.argv[1])
+    print_one_namespace(sys.argv[1])
     with tempfile.TemporaryDirectory() as folder:
         cluster = ControlPlane(Path(folder) / "control-plane")
         try:

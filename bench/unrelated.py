@@ -38,7 +38,7 @@ def for_teams(count: int, selection: Json) -> Json:
     return {"tenants": [json.loads(rule.replace("TEAM", f"team-{number}")) for number in range(count)]}
 
 
-POLICIES = {"the preset recommended": {},
+POLICIES = {"the default preset": {},
             "40 rules by name": for_teams(40, {"names": ["TEAM-overrides"]}),
             "100 rules by namespace": for_teams(100, {"selector": {"matchLabels": TEMPO}, "namespaces": ["TEAM"]}),
             "100 that share no webhook": for_teams(100, {"selector": {"matchLabels": {**TEMPO, "team": "TEAM"}}, "namespaces": ["TEAM"]})}
@@ -78,7 +78,7 @@ def register(cluster: ControlPlane, configurations: str) -> None:
 
 def configurations_of(program: str, policy: Json) -> str:
     return subprocess.check_output([program, "policy", "webhooks", "--policy=-", "--fail-closed"], text=True,
-                                   input=json.dumps({"policy": {"preset": "recommended", **policy}}))
+                                   input=json.dumps({"policy": {"preset": "default", **policy}}))
 
 
 def measure(cluster: ControlPlane, program: str) -> None:
