@@ -80,6 +80,7 @@ bench: ## Measure the pure path, and load over TLS next to the limit server and 
 	@bench/scan.py build/bench/tempo-admission
 	@bench/provision.py build/bench/tempo-admission
 	@bench/burst.py build/bench/tempo-admission
+	@bench/worst_case.py build/bench/tempo-admission
 
 docs: ## Write what is generated from the sources: the lists of findings and flags, the manifests' webhooks, the chart's schema and README
 	@scripts/setup.sh build chart
@@ -89,7 +90,7 @@ docs: ## Write what is generated from the sources: the lists of findings and fla
 
 site: ## Build the manual into a site with search, in build/site/html (SOURCE_URL=https://.../blob/main links to the sources)
 	@scripts/setup.sh site
-	@.venv/bin/python scripts/site/build.py --source-url='$(SOURCE_URL)'
+	@.venv/bin/python scripts/site/build.py --source-url='$(SOURCE_URL)' --site-url='$(SITE_URL)'
 	@echo "To read it, run: python3 -m http.server --bind 127.0.0.1 --directory build/site/html"
 
 lint: ## clang-format, shellcheck, actionlint; clang-tidy, ruff and mypy on new files (clang-tidy skips what has passed; FULL=1: nothing; CHANGED=1: all but your edits)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes what is generated: the list of all codes in docs/findings.md, docs/commands.md, and parts of the Helm chart (chart.py).
+"""Writes what is generated: the families of codes in docs/findings.md, docs/commands.md, and parts of the Helm chart (chart.py).
 
     scripts/docs.py PROGRAM           write the files
     scripts/docs.py --check PROGRAM   fail if a file differs from what would be written
@@ -10,6 +10,7 @@ import json
 import re
 import subprocess
 import sys
+from collections import Counter
 from pathlib import Path
 
 import chart
@@ -21,9 +22,11 @@ MARKED = re.compile(r"(<!-- findings: table -->\n).*?(<!-- end of findings -->\n
 
 
 def table(findings):
-    rows = ["| code | severity | meaning |", "| --- | --- | --- |"]
-    for finding in sorted(findings, key=lambda f: f["code"]):
-        rows.append(f"| [`{finding['code']}`]({finding['page']}) | {finding['severity']} | {finding['meaning']} |")
+    rows = ["| prefix | page | codes |", "| --- | --- | --- |"]
+    for prefix, count in sorted(Counter(finding["code"].split("/")[0] for finding in findings).items()):
+        page = f"findings/{prefix}.md"
+        title = (DOCS / page).read_text(encoding="utf-8").splitlines()[0].removeprefix("# ")
+        rows.append(f"| `{prefix}/` | [{title}]({page}) | {count} |")
     return "\n".join(rows) + "\n"
 
 

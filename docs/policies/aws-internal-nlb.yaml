@@ -3,10 +3,10 @@
 #   kubectl -n tempo-admission create secret generic load-balancer \
 #     --from-literal=subnets=subnet-0123,subnet-4567 --from-literal=certificate=arn:aws:acm:...
 # A gateway that is created as a LoadBalancer, or becomes one, is refused with another value, such as internet-facing.
-# Live load balancers keep what they have: the controller warns against changing the type of one.
+# A live load balancer keeps what it has, and its next update gets a warning for each annotation that it lacks.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: recommended
+extends: default
 services:
 - name: internal-load-balancer
   reason: traces must not leave the network, and every cluster has subnets of its own
@@ -15,7 +15,6 @@ services:
       app.kubernetes.io/name: tempo
       app.kubernetes.io/component: gateway
   types: [LoadBalancer]
-  operations: [CREATE]
   exact: true
   annotations:
     service.beta.kubernetes.io/aws-load-balancer-type: external

@@ -1,7 +1,7 @@
 # Has Datadog's Agents scrape each of Tempo's pods once, by endpoint checks. Do not also turn on datadog.prometheusScrape.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: recommended
+extends: default
 services:
 # These two built-in rules leave out memcached, the gateway and the headless Services.
 - name: component-metrics

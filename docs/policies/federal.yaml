@@ -3,7 +3,7 @@
 # An extended token keeps its password, so rotate the tokens to limit the age of their passwords.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: recommended
+extends: default
 tenants:
 - name: overrides
   reason: changes of tenants are made by the provisioner, after a review
@@ -25,8 +25,6 @@ tenants:
 configs:
 - name: config
   reason: what leaves the cluster, and who may read, is decided here
-  mode: enforce
-  secrets: true  # with configStorageType: Secret, the chart keeps tempo.yaml in a Secret
   limits:
   - {path: multitenancy_enabled, allowed: [true]}
   - {path: usage_report.reporting_enabled, allowed: [false]}

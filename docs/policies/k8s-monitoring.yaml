@@ -2,7 +2,7 @@
 # one pod at each scrape. For a component with several replicas, use the ServiceMonitors of Tempo's chart instead.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: recommended
+extends: default
 services:
 # These two built-in rules leave out memcached, the gateway and the headless Services.
 - name: component-metrics

@@ -2,7 +2,7 @@
 # them is warned, and neither is refused, not even if 2.10 does not load it. Afterwards, remove this policy.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: recommended
+extends: default
 workloadMode: warn
 operatorMode: warn
 lossMode: warn

@@ -1,8 +1,7 @@
 # Annotations for Prometheus, and nothing else: no ConfigMap is checked, and no webhook sends one.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: recommended
-operatorMode: "off"
+extends: default
 tenants:
 - {name: overrides, mode: "off"}
 - {name: declared-tenants, mode: "off"}

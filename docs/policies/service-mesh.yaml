@@ -2,7 +2,7 @@
 # waits for a request to detect the protocol delays each connection.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: recommended
+extends: default
 exempt:
   namespaces: [istio-system, linkerd]
 services:

@@ -1,8 +1,8 @@
 # Caps that hold for every tenant, with or without an entry. Those named team-* and vip-* may have more.
+# Lower Tempo's default rate and retention before you enforce this policy.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: recommended
-severity: {configmap/defaults-above-limit: error}  # First lower Tempo's default rate and retention.
+extends: default
 retention: [{max: 72h}, {max: 30d, tenants: ["team-*", "vip-*"], exception: true}]
 tenants:
 - name: overrides
@@ -13,7 +13,7 @@ tenants:
   - {path: ingestion.burst_size_bytes, max: 100MB, tenants: ["vip-*"], exception: true}
   - {path: metrics_generator.max_active_series, max: 50000}
 configs:
-- name: config  # If your tempo.yaml is in a Secret, add `secrets: true` to this rule, or the file is not checked.
+- name: config
   limits:
   - {path: overrides.defaults.ingestion.rate_strategy, allowed: [global], reason: else each distributor grants the whole rate}
   - {path: overrides.user_configurable_overrides.enabled, allowed: [false], reason: no webhook sees what that API stores}

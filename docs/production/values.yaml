@@ -1,16 +1,11 @@
 image: {registry: REGISTRY}
 
-# If the cluster has a Tempo already, start with audit and Ignore, and read the findings.
+# If the cluster has a Tempo already, start with audit, and read the findings.
 mode: enforce
-failurePolicy: Fail
 
 certificates: {source: cert-manager}
 
 policy:
-  preset: recommended  # again, so that `check --policy` can read this file alone
-  severity: {configmap/defaults-above-limit: error}
-  services:
-  - name: http-port-metrics  # Turns on a built-in rule, for a Tempo without a chart.
   # Replace these two limits with your own.
   retention: [{max: 90d}]
   tenants:

@@ -22,6 +22,8 @@ PUBLISHED = ["README.md", "SECURITY.md", "CHANGELOG.md", "CONTRIBUTING.md", "cha
 FENCED_CODE = r"^ *(?P<fence>```+).*?^ *(?P=fence)$"
 LINK_OR_CODE = re.compile(FENCED_CODE + r"|\[(?P<text>(?:[^\[\]`]|`[^`]*`)*)]\((?P<target>[^)\s]+)\)|`[^`\n]*`", re.DOTALL | re.MULTILINE)
 HIDDEN_FROM_SEARCH = "---\nsearch:\n  exclude: true\n---\n"
+# Twenty words without width. The search splits text at U+FEFF, and counts each U+200B as a word.
+INVISIBLE_WORDS = "\u200b\ufeff" * 20
 
 
 def published_files() -> set[Path]:
@@ -78,7 +80,7 @@ def sidebar_as_toml(sections: dict[str, dict[Path, str]]) -> str:
     return "nav = [\n" + ",\n".join(entries) + "]\n"
 
 
-def stage(folder: Path, source_url: str) -> None:
+def stage(folder: Path, source_url: str, site_url: str) -> None:
     """Writes the generator's input: the pages and the configuration."""
     published, sections = published_files(), read_sections()
     in_sidebar = {HOME, CONTENTS}.union(*sections.values())
@@ -89,26 +91,45 @@ def stage(folder: Path, source_url: str) -> None:
             shutil.copyfile(ROOT / file, copy)
             continue
         markdown = (ROOT / file).read_text(encoding="utf-8")
-        # Such a page only keeps alive the links that an earlier release prints.
-        has_moved = markdown.startswith("# Moved\n")
-        if not has_moved and file not in in_sidebar:
+        if file not in in_sidebar:
             sys.exit(f"site: {file} would be missing from the sidebar; start a list item of {CONTENTS} with a link to it")
         markdown = unescape_pipes_in_tables(redirect_source_links(file, markdown, published, source_url))
         # A search should lead to the answer, and not to a page that only links to it.
-        copy.write_text((HIDDEN_FROM_SEARCH if has_moved or file == CONTENTS else "") + markdown, encoding="utf-8")
+        copy.write_text((HIDDEN_FROM_SEARCH if file == CONTENTS else "") + markdown, encoding="utf-8")
     shutil.copyfile(HERE / "manual.css", folder / "pages/manual.css")
     configuration = (HERE / "zensical.toml").read_text(encoding="utf-8").replace("nav = []\n", sidebar_as_toml(sections))
+    if site_url:  # 404.html is served at any depth, so its links are absolute and need the site's path.
+        configuration = configuration.replace("[project]\n", f"[project]\nsite_url = {json.dumps(site_url)}\n")
     (folder / "zensical.toml").write_text(configuration, encoding="utf-8")
+
+
+def adjust_search(index_file: Path) -> None:
+    """Ranks the guide above the findings, and lets a search for "argocd" find "Argo CD".
+
+    The search has no weights for pages. It prefers a match in the title, then in the path of titles above it, then in the text,
+    and among those the earliest match. A finding keeps its title, so that its code can be found, but that title starts late.
+    """
+    index = json.loads(index_file.read_text(encoding="utf-8"))
+    for item in index["items"]:
+        if item["location"].startswith("docs/findings/"):
+            item["title"] = INVISIBLE_WORDS + item["title"]
+            item["path"] = item["path"][:1]
+        item["title"] = item["title"].replace("Argo CD", "Argo CD (ArgoCD)")
+    index_file.write_text(json.dumps(index, ensure_ascii=False), encoding="utf-8")
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--source-url", default="", help="the address of the repository's files, such as https://HOST/OWNER/NAME/blob/main")
+    parser.add_argument("--site-url", default="", help="the address at which the site is published, such as https://OWNER.github.io/NAME/")
     options = parser.parse_args()
     folder = ROOT / "build/site"
     shutil.rmtree(folder, ignore_errors=True)
-    stage(folder, options.source_url)
-    return subprocess.run([sys.executable, "-m", "zensical", "build", "--strict"], cwd=folder, check=False).returncode
+    stage(folder, options.source_url, options.site_url)
+    status = subprocess.run([sys.executable, "-m", "zensical", "build", "--strict"], cwd=folder, check=False).returncode
+    if status == 0:
+        adjust_search(folder / "html/search.json")
+    return status
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Every link in the documentation, and every link that a release prints, leads to a file and to an anchor in it."""
+"""Every link in the documentation, and every link that the program, a chart or a manifest prints, leads to a file and to an anchor in it."""
 
 import os
 import re
@@ -10,8 +10,6 @@ LINK = re.compile(r"\]\(([^)\s]+)\)")
 PAGES = ["README.md", "CONTRIBUTING.md", "SECURITY.md", "CHANGELOG.md", "examples/README.md", "tests/README.md",
          "charts/tempo-admission/README.md", "charts/tempo-tenants/README.md",
          *(str(p.relative_to(ROOT)) for p in sorted((ROOT / "docs").rglob("*.md")))]
-PRINTED = [line for line in (ROOT / "tests/architecture/printed_links.txt").read_text(encoding="utf-8").splitlines()
-           if not line.startswith("#")]
 
 
 def without_code(markdown):
@@ -22,11 +20,6 @@ def heading_anchors(markdown):
     """As forges make them: lower case, spaces to hyphens, everything else but letters, digits, - and _ dropped."""
     headings = re.findall(r"^#+\s+(.*?)\s*$", without_code(markdown), re.MULTILINE)
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
-
-
-def all_anchors(markdown):
-    """Also those that a moved section has left behind."""
-    return heading_anchors(markdown) | set(re.findall(r'<a id="([^"]+)"></a>', without_code(markdown)))
 
 
 def links_printed_today():
@@ -42,7 +35,7 @@ def links_printed_today():
     return links
 
 
-def broken_links(page, markdown, anchors=heading_anchors):
+def broken_links(page, markdown):
     broken = []
     for link in LINK.findall(without_code(markdown)):
         if re.match(r"[a-z]+:", link):
@@ -51,7 +44,7 @@ def broken_links(page, markdown, anchors=heading_anchors):
         target = (ROOT / page).parent / name if name else ROOT / page
         if not target.exists():
             broken.append(f"{page}: {link}: no such file")
-        elif anchor and target.suffix == ".md" and anchor not in anchors(target.read_text(encoding="utf-8")):
+        elif anchor and target.suffix == ".md" and anchor not in heading_anchors(target.read_text(encoding="utf-8")):
             broken.append(f"{page}: {link}: no such heading")
     return broken
 
@@ -61,7 +54,7 @@ class DocsLinks(unittest.TestCase):
         broken = [b for page in PAGES for b in broken_links(page, (ROOT / page).read_text(encoding="utf-8"))]
         self.assertFalse(broken, "\n" + "\n".join(broken))
 
-    def test_the_readme_leads_to_every_page_that_has_not_moved(self):
+    def test_the_readme_leads_to_every_page(self):
         reached, queue = set(), ["README.md"]
         while queue:
             page = queue.pop()
@@ -72,14 +65,12 @@ class DocsLinks(unittest.TestCase):
                 target = ((ROOT / page).parent / link.partition("#")[0]).resolve()
                 if target.suffix == ".md" and target.exists() and ROOT in target.parents:
                     queue.append(str(target.relative_to(ROOT)))
-        moved = {page for page in PAGES if (ROOT / page).read_text(encoding="utf-8").startswith("# Moved\n")}
-        self.assertEqual(moved, set(PAGES) - reached)
+        self.assertEqual(set(), set(PAGES) - reached)
 
-    def test_every_link_that_a_release_prints_still_works(self):
-        self.assertEqual([], [b for link in PRINTED for b in broken_links("README.md", f"[x]({link})", all_anchors)])
-
-    def test_every_link_that_is_printed_today_is_recorded(self):
-        self.assertEqual([], sorted(links_printed_today() - set(PRINTED)), "add these to printed_links.txt")
+    def test_every_link_that_is_printed_works(self):
+        links = links_printed_today()
+        self.assertIn("docs/alerts.md#tempoadmissiondown", links)
+        self.assertEqual([], [b for link in sorted(links) for b in broken_links("README.md", f"[x]({link})")])
 
 
 class TheCheckItself(unittest.TestCase):

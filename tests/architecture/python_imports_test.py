@@ -11,6 +11,7 @@ PROGRAMS = {
     "bench/provision.py",
     "bench/scan.py",
     "bench/unrelated.py",
+    "bench/worst_case.py",
     "scripts/report_picture.py",
     "tests/architecture/records_test.py",
     "tests/budgets/rollout_ratio.py",

@@ -3,6 +3,8 @@
 import difflib
 import functools
 import http.server
+import itertools
+import re
 import shutil
 import subprocess
 import threading
@@ -14,6 +16,7 @@ from playwright.sync_api import expect, sync_playwright
 from support.program import ROOT
 
 SOURCE_URL = "https://forge.example/team/tempo-admission/blob/main"
+SITE_URL = "https://pages.example/manual/"
 STAGED, SITE = ROOT / "build/site/pages", ROOT / "build/site/html"
 SCREENSHOTS = ROOT / "build/suites/site"
 # Returns a line for each block of the page, with its nesting and its text. Whether a list item wraps its text in <p> does not matter.
@@ -36,7 +39,7 @@ class QuietHandler(http.server.SimpleHTTPRequestHandler):
 
 @pytest.fixture(scope="module")
 def address():
-    subprocess.run(["make", "site", f"SOURCE_URL={SOURCE_URL}"], cwd=ROOT, check=True)
+    subprocess.run(["make", "site", f"SOURCE_URL={SOURCE_URL}", f"SITE_URL={SITE_URL}"], cwd=ROOT, check=True)
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(QuietHandler, directory=SITE)) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield f"http://127.0.0.1:{server.server_port}/"
@@ -70,16 +73,39 @@ def staged_pages():
     return sorted(path.relative_to(STAGED) for path in STAGED.rglob("*.md"))
 
 
-@pytest.mark.parametrize(("query", "expected_page"), [
-    ("RBAC", "SECURITY.md"), ("cert-manager", "docs/certificates.md"), ("disable webhook", "docs/emergencies.md"),
-    ("sizing", "docs/production.md"), ("high availability", "docs/production.md"), ("latency", "docs/performance.md")])
-def test_the_search_shows_the_right_page_first(page, address, query, expected_page):
+def pages_found(page, address, query):
+    """Returns the page of each search result, best first, in the form that url_of() has."""
     page.goto("")
     page.locator(".md-search__button").click()
     page.get_by_role("combobox").fill(query)
-    first_result = page.locator("ol a[href*='h=']").first
-    expect(first_result).to_be_visible()
-    assert first_result.evaluate("link => link.origin + link.pathname") == address + url_of(expected_page)
+    results = page.locator("ol a[href*='h=']")
+    expect(results.first).to_be_visible()
+    return [url.removeprefix(address) for url in results.evaluate_all("links => links.map(link => link.origin + link.pathname)")]
+
+
+@pytest.mark.parametrize(("query", "expected_page"), [
+    ("RBAC", "SECURITY.md"), ("cert-manager", "docs/certificates.md"), ("disable webhook", "docs/emergencies.md"),
+    ("sizing", "docs/production.md"), ("high availability", "docs/production.md"), ("latency", "docs/performance.md"),
+    ("overrides/null-tenant", "docs/findings/overrides.md"), ("change/loses-traces", "docs/findings/change.md")])
+def test_the_search_shows_the_right_page_first(page, address, query, expected_page):
+    assert pages_found(page, address, query)[0] == url_of(expected_page)
+
+
+@pytest.mark.parametrize(("query", "guides"), [
+    ("annotation", ["docs/annotating-services.md"]),
+    ("helm values", ["docs/policy.md", "docs/install.md", "charts/tempo-admission/README.md"]),
+    ("exclude namespace", ["docs/install.md", "docs/ignoring.md"]),
+    ("argocd", ["docs/production.md"])])
+def test_the_search_ranks_the_guide_above_the_findings(page, address, query, guides):
+    first_five = pages_found(page, address, query)[:5]
+    page.screenshot(path=SCREENSHOTS / f"search-{query.replace(' ', '-')}.png")
+    above_findings = itertools.takewhile(lambda url: not url.startswith("docs/findings/"), first_five)
+    assert set(above_findings) & set(map(url_of, guides)), first_five
+
+
+def test_the_page_for_a_wrong_address_stays_below_the_path_of_the_site(address):
+    paths = re.findall(r'(?:href|src)="(/[^"]*)"', (SITE / "404.html").read_text())
+    assert paths and [path for path in paths if not path.startswith("/manual/")] == []
 
 
 def test_every_page_has_the_blocks_and_the_text_that_github_renders(page):
@@ -92,12 +118,12 @@ def test_every_page_has_the_blocks_and_the_text_that_github_renders(page):
     assert not differences, "\n".join(line.rstrip()[:150] for line in differences)
 
 
-def test_every_printed_link_has_its_anchor_on_the_site(address):
-    for link in (ROOT / "tests/architecture/printed_links.txt").read_text().splitlines()[1:]:
-        path, _, anchor = link.partition("#")
-        if path.endswith(".md"):
-            html = (SITE / url_of(path) / "index.html").read_text()
-            assert not anchor or f'id="{anchor}"' in html, link
+def test_every_heading_has_the_anchor_that_github_gives_it(address):
+    """The program, the charts and the alerts print links with those anchors."""
+    for path in staged_pages():
+        prose = re.sub(r"(?ms)^```.*?^```", "", (ROOT / path).read_text())
+        anchors = {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in re.findall(r"(?m)^#+ (.*)", prose)}
+        assert anchors <= set(re.findall(r' id="([^"]+)"', (SITE / url_of(path) / "index.html").read_text())), path
 
 
 def test_a_link_to_a_source_file_uses_the_given_address(page):
