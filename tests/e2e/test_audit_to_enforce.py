@@ -114,8 +114,9 @@ def test_services_are_annotated_while_all_else_is_only_audited(cluster, installa
     reader = Reader(cluster, installation.folder / "reader", installation.port)
     install_with_helm(reader, installation)
     installation.run_pods()
-    recipe = sections("policy-modes.md")["Annotate now, and only audit the rest"]
-    follow(recipe, reader, installation)
+    recipe = AUDIT["Annotate now, and only audit the rest"]
+    add_values(recipe, reader)
+    upgrade(reader, installation, *shell_blocks(AUDIT["Enforce in some namespaces only"]))
     assert has_first_annotations(cluster.api.create(service(PROD), dry_run=True))
     assert refused() == [False, False]
     summary = reader.type("tempo-admission policy validate policy-values.yaml")

@@ -18,12 +18,12 @@ from harness.processes import wait_until
 from harness.release import Release
 from harness.scanner import Scanner, access_flags, installed_arguments, scan
 
-WEEK_LATER = sections("policy-modes.md")["Violations of the last week"]
+_, SEARCH_LOG = shell_blocks(sections("operations.md")["See what was refused"])
 COUNTER = "tempo_admission_refused_writes_total"
 TEAMS = [f"team-{number}" for number in range(12)]
 USERS = ["deployer", "on-call", "pipeline"]
 GOOD = {"rate": 10_000_000, "burst": 20_000_000, "traces": 10_000, "days": 14}
-POLICY = {"preset": "recommended", "retention": [{"max": "30d"}],
+POLICY = {"retention": [{"max": "30d"}],
           "tenants": [{"name": "overrides", "limits": [{"path": "ingestion.rate_limit_bytes", "max": "30MB"}]}]}
 FAULTS = [{"rate": 60_000_000}, {"days": 90}, {"days": 2}, {"rate": 45_000_000, "days": 60}]
 
@@ -37,7 +37,15 @@ class Write:
 
 
 def drawn_week():
-    """A team writes nothing after a stored fault, because docs/policy-modes.md lists that as a difference."""
+    """A team writes nothing after a stored fault, because the counts of the two modes differ from then on.
+
+    In audit mode, a repeated violation counts only once, and its revert can count too. So can later edits of an invalid ConfigMap, and
+    the workloads that mount it. An immediate rollback counts as a loss, because audit mode writes no `last-change` annotation.
+
+    The week also avoids three other differences. In audit mode, the metrics and the log count a write once for each webhook that
+    selects it, and they count both a preflight copy and its original. When enforcing, a tool such as Flux stops at its dry run, which
+    only `tempo_admission_refusals_total` counts.
+    """
     draw, teams = random.Random(7), list(TEAMS)
     for number in range(42):
         is_faulty = len(teams) > 3 and draw.random() < 0.3
@@ -134,7 +142,7 @@ def test_prometheus_has_the_answer_after_the_pods_are_gone(week):
 
 
 def test_the_line_of_the_page_gets_the_users_from_the_log(week):
-    after_kubectl = shell_blocks(WEEK_LATER)[0].partition("|\n")[2]
+    after_kubectl = SEARCH_LOG.partition("|\n")[2]
     lines = "\n".join(["a line that is not JSON", *map(json.dumps, week.log)])
     printed = subprocess.run(["bash", "-c", after_kubectl], input=lines, text=True, capture_output=True, check=True).stdout
     counts = {user: int(count) for count, user, _ in map(str.split, printed.splitlines())}

@@ -15,9 +15,9 @@ from harness.scanner import access_flags, scan
 from harness.server import Server
 from harness.tools import binary, make_certs
 
-POLICY = {"preset": "recommended", "tenants": [{"name": "overrides", "limits": [{"path": "ingestion.rate_limit_bytes", "max": "500kB"}]}]}
+POLICY = {"tenants": [{"name": "overrides", "limits": [{"path": "ingestion.rate_limit_bytes", "max": "500kB"}]}]}
 WITHIN_CAP, ABOVE_CAP = GOOD_OVERRIDES.replace("1000000", "400000"), GOOD_OVERRIDES
-FLAGS = "events.enabled=true,readConfigMaps.enabled=true,policyCheck.enabled=false,timeoutSeconds=2"
+FLAGS = "events.enabled=true,policyCheck.enabled=false,timeoutSeconds=2"
 
 
 class Site:
@@ -146,7 +146,7 @@ def no_ready_pod(site):
 
 
 def older_policy(site):
-    return site.other_pod("--policy=preset:recommended", f"--mode={site.mode}")
+    return site.other_pod("--policy=preset:default", f"--mode={site.mode}")
 
 
 @contextlib.contextmanager

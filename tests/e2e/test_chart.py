@@ -9,11 +9,12 @@ import subprocess
 import pytest
 import yaml
 
-from harness.chart_output import CONFIGURATIONS, GIVEN, KUBERNETES, NAME, notes, printed, refusal, rendered, template, webhooks
+from harness.chart_output import AS_PRINTED, CONFIGURATIONS, GIVEN, KUBERNETES, NAME, notes, printed, refusal, rendered, template, webhooks
 from harness.release import CHART
 from harness.tools import MANIFESTS, binary, tool
 
 WITH_CERT_MANAGER = ["--set", "certificates.source=cert-manager", "--api-versions", "cert-manager.io/v1"]
+WITHOUT_READS = ["--set", "readConfigMaps.enabled=false"]  # The manifests read only with a component.
 OWN_POLICY = ("apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\ntenants:\n- name: limits\n  format: overrides\n"
               "  key: limits.yaml\n  selector: {matchLabels: {tier: gold}}\n  deleteProtection: true\n")
 
@@ -30,27 +31,15 @@ def own_policy(tmp_path):
     return tmp_path / "policy.yaml"
 
 
-def test_chart_manifests_and_program_have_the_same_webhooks():
-    closed = webhooks(rendered(*GIVEN, "--set", "failurePolicy=Fail"))
-    assert closed == printed("--fail-closed") == webhooks(kustomized("enforce"))
-    assert webhooks(rendered(*GIVEN)) == printed() == webhooks(kustomized("audit-only"))
-
-
-@pytest.mark.parametrize(("failure", "flags", "overlay"), [("Fail", ["--fail-closed"], "enforce"), ("Ignore", [], "audit")])
-def test_they_have_the_same_webhooks_for_the_recommended_preset(failure, flags, overlay):
-    of_chart = webhooks(rendered(*GIVEN, "--set", f"policy.preset=recommended,failurePolicy={failure}"))
-    assert of_chart == printed("--policy", "preset:recommended", *flags) == webhooks(kustomized(f"recommended-{overlay}"))
-    assert {one["name"]: one["failurePolicy"] for one in of_chart[1]}["config.tempo-admission.io"] == failure
-
-
-@pytest.mark.parametrize("value", ["inline=extends: default", "existingConfigMap=mine"])
-def test_no_file_replaces_the_recommended_preset_in_silence(value):
-    assert "`extends: recommended`" in refusal(*GIVEN, "--set", f"policy.preset=recommended,policy.{value}")
+@pytest.mark.parametrize(("mode", "flags", "overlay"), [("enforce", ["--fail-closed"], "enforce"), ("audit", [], "audit-only")])
+def test_chart_manifests_and_program_have_the_same_webhooks(mode, flags, overlay):
+    of_chart = webhooks(rendered(*GIVEN, *AS_PRINTED, "--set", f"mode={mode}"))
+    assert of_chart == printed(*flags) == webhooks(kustomized(overlay))
 
 
 @pytest.mark.parametrize("preset", ["default", "recommended", "scrape-gossip-ring"])
 def test_webhooks_of_a_preset_are_for_the_releases_own_names(preset):
-    objects = rendered(*GIVEN, "--set", f"policy.preset={preset}", release="a", namespace="b")
+    objects = rendered(*GIVEN, *AS_PRINTED, "--set", f"policy.preset={preset}", release="a", namespace="b")
     expected = printed("--policy", f"preset:{preset}", "--service", "a-tempo-admission", "--namespace", "b")
     assert webhooks(objects, "a-tempo-admission") == expected
 
@@ -59,7 +48,7 @@ def test_a_policy_that_the_chart_cannot_read_is_refused_with_the_command_that_it
     policy = ["--set", "policy.existingConfigMap=mine"]
     command, = re.findall("`(tempo-admission .*?)`", refusal(*GIVEN, *policy))
     subprocess.run(["bash", "-c", command.replace(NAME, shlex.quote(binary()), 1)], cwd=own_policy.parent, check=True)
-    objects = rendered(*GIVEN, *policy, "--values", own_policy.parent / "webhooks.yaml")
+    objects = rendered(*GIVEN, *AS_PRINTED, *policy, "--values", own_policy.parent / "webhooks.yaml")
     assert webhooks(objects) == printed("--policy", own_policy)
     files = objects["ConfigMap", NAME]["data"]
     registered = own_policy.parent / "registered.yaml"
@@ -84,7 +73,7 @@ def test_selectors_only_narrow():
                 "objectSelector": {"matchLabels": {"app.kubernetes.io/name": "other"},
                                    "matchExpressions": [{"key": "x", "operator": "Exists"}]}}
     arguments = [word for field, selector in narrower.items() for word in ("--set-json", f"{field}={json.dumps(selector)}")]
-    for narrow, whole in zip(sum(webhooks(rendered(*GIVEN, *arguments)), []), sum(printed(), [])):
+    for narrow, whole in zip(sum(webhooks(rendered(*GIVEN, *AS_PRINTED, *arguments)), []), sum(printed(), [])):
         assert narrow["namespaceSelector"]["matchExpressions"] == [
             *whole["namespaceSelector"]["matchExpressions"], {"key": "team", "operator": "In", "values": ["a"]}]
         assert narrow["objectSelector"] == {**whole["objectSelector"], "matchExpressions": [
@@ -173,9 +162,8 @@ def test_a_value_that_is_left_empty_does_no_harm_or_is_named(key):
     assert "<nil>" not in done.stdout and "<no value>" not in done.stdout and "timeoutSeconds: 0" not in done.stdout
 
 
-@pytest.mark.parametrize("key,words", [("mode", "audit, warn, enforce or"), ("failurePolicy", "Ignore or Fail")])
-def test_an_empty_mode_or_failure_policy_is_refused_with_its_choices(key, words):
-    assert f"{key} is empty: write {words}" in refusal(*GIVEN, "--set", f"{key}=null")
+def test_an_empty_mode_is_refused_with_its_choices():
+    assert "mode is empty: write audit, warn, enforce or" in refusal(*GIVEN, "--set", "mode=null")
 
 
 @pytest.mark.parametrize("suffix", ["helm-tls", "helm-ca"])
@@ -187,7 +175,7 @@ def test_a_secret_that_helm_deletes_cannot_be_ones_own(suffix):
     ("off", "checks no object and reports nothing."),
     ("audit", "changes nothing and refuses nothing."),
     ("warn", "changes nothing and refuses nothing, but warns the user of each violation."),
-    ("enforce", "adds missing annotations to Services and refuses bad tenant ConfigMaps."),
+    ("enforce", "adds missing annotations to Services, refuses bad tenant ConfigMaps, refuses a bad tempo.yaml and refuses updates that"),
 ])
 def test_the_notes_say_what_the_mode_does(mode, does):
     paragraphs = notes("--set", f"mode={mode}").strip().split("\n\n")
@@ -213,7 +201,7 @@ def shared_parts(deployment):
 
 
 def test_pods_are_those_of_the_manifests():
-    assert (shared_parts(rendered(*GIVEN)["Deployment", NAME])
+    assert (shared_parts(rendered(*GIVEN, *WITHOUT_READS)["Deployment", NAME])
             == shared_parts(kustomized("audit-only")["Deployment", NAME]))
 
 
@@ -227,7 +215,7 @@ def test_the_component_for_openshift_gives_the_pods_of_the_chart(tmp_path):
     shutil.copytree(MANIFESTS, tmp_path / "manifests")
     (tmp_path / "kustomization.yaml").write_text(
         "resources: [manifests/overlays/enforce]\ncomponents: [manifests/components/openshift]\n")
-    assert (shared_parts(rendered("--set", "certificates.source=openshift")["Deployment", NAME])
+    assert (shared_parts(rendered("--set", "certificates.source=openshift", *WITHOUT_READS)["Deployment", NAME])
             == shared_parts(kustomized(tmp_path)["Deployment", NAME]))
 
 
@@ -243,7 +231,7 @@ def test_the_component_for_reading_gives_the_pods_and_rights_of_the_chart(tmp_pa
         return [shared_parts(deployment), objects["NetworkPolicy", NAME]["spec"]["egress"],
                 *(without({"metadata"}, objects[kind, NAME]) for kind in ("ClusterRole", "ClusterRoleBinding"))]
 
-    assert parts(rendered(*GIVEN, "--set", "readConfigMaps.enabled=true", namespace=namespace)) == parts(kustomized(tmp_path))
+    assert parts(rendered(*GIVEN, namespace=namespace)) == parts(kustomized(tmp_path))
 
 
 @pytest.mark.parametrize(("moved", "namespace"), [("", NAME), ("namespace: guard\n", "guard")])
@@ -264,7 +252,7 @@ def test_the_components_for_events_and_scans_give_the_rights_of_the_chart(tmp_pa
 
     values = "events.enabled=true,scan.enabled=true,scan.network=true,scan.operator=true,scan.reports=true,scan.annotate=true"
     values += ",scan.podMonitors=true"
-    assert parts(rendered(*GIVEN, "--set", values, namespace=namespace), NAME) == parts(kustomized(tmp_path), f"{NAME}-events")
+    assert parts(rendered(*GIVEN, *WITHOUT_READS, "--set", values, namespace=namespace), NAME) == parts(kustomized(tmp_path), f"{NAME}-events")
 
 
 @pytest.mark.parametrize(("mode", "entries", "idle", "unlisted"), [
@@ -283,8 +271,9 @@ def test_the_notes_name_the_mode_of_unlisted_namespaces_and_the_entries_without_
 
 def test_the_notes_say_what_is_not_guarded():
     assert f"Keep Tempo out of the {NAME} namespace" in notes()
-    assert "set readConfigMaps.enabled=true" in notes()
-    assert "RBAC" not in notes("--set", "readConfigMaps.enabled=true")
+    assert "WARNING" not in notes() + notes("--set", "mode=enforce")
+    assert "set readConfigMaps.enabled=true" in notes(*WITHOUT_READS)
+    assert "set serviceAccount.name to an account other than `default`" in notes("--set", "serviceAccount.create=false")
 
 
 def test_nothing_is_scraped_twice():
@@ -331,9 +320,10 @@ def test_values_of_ci(cluster, cert_manager, values):
         assert started.returncode == 2 and lacks_its_pod, started.stderr
 
 
-def test_neither_the_preset_nor_enforcing_grants_a_permission():
-    objects = rendered(*GIVEN, "--set", "policy.preset=recommended,mode=enforce,failurePolicy=Fail")
-    assert [kind for kind, _ in objects if "Role" in kind] == []
+@pytest.mark.parametrize("mode", ["audit", "enforce"])
+def test_the_only_permission_by_default_is_to_get_config_maps(mode):
+    roles = [role for (kind, _), role in rendered(*GIVEN, "--set", f"mode={mode}").items() if kind.endswith("Role")]
+    assert [role["rules"] for role in roles] == [[{"apiGroups": [""], "resources": ["configmaps"], "verbs": ["get"]}]]
 
 
 def test_the_mode_of_a_namespace_does_not_change_what_fails_closed():

@@ -7,8 +7,8 @@ import pytest
 import yaml
 from harness.tools import REPOSITORY, tool
 
-EVERY_POD = {"tempo-admission": ["--set", "certificates.source=cert-manager,scan.enabled=true,policy.refuseLosses=true"],
-             "tempo-tenants": ["--set", "tenantsByName.shop.status=active"]}
+EVERY_POD = {"tempo-admission": ["--set", "certificates.source=cert-manager,scan.enabled=true,policy.lossMode=warn"],
+             "tempo-tenants": ["--set", "tenantsByName.shop.status=active,networkPolicy.enabled=true"]}
 TERMS = {"nodeSelectorTerms": [{"matchExpressions": [{"key": "pool", "operator": "NotIn", "values": ["spot"]}]}]}
 PLACEMENT = {"nodeSelector": {"disk": "ssd"}, "tolerations": [{"key": "infra", "operator": "Exists"}], "priorityClassName": "high",
              "affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": TERMS}}, "imagePullSecrets": [{"name": "a"}]}

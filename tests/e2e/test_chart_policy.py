@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 import yaml
-from harness.chart_output import GIVEN, NAME, included, notes, printed, refusal, rendered, template, webhooks
+from harness.chart_output import AS_PRINTED, GIVEN, NAME, included, notes, printed, refusal, rendered, template, webhooks
 from harness.owners import OWNERS_CONFIRM
 from harness.tools import DOCUMENTS, binary
 
@@ -22,18 +22,20 @@ def overrides(**changes):
 CHANGES = {
     "limit": overrides(limits=LIMITS),
     "narrower": overrides(selector={"matchLabels": {"team": "a"}}, namespaces=["a"], mode="warn"),
-    "off": {**overrides(mode="off"), "configs": [{"name": "config", "mode": "enforce"}]},
+    "off": {**overrides(mode="off"), "configs": [{"name": "config", "mode": "warn"}]},
+    "no tempo.yaml": {"configs": [{"name": "config", "mode": "off"}]},
     "exempt": {"exempt": {"namespaces": ["a", "b-*"]}, "recognize": {"unlabelled": False}},
     "new rules": {"services": [{"name": "a", "selector": TEMPO, "annotations": {"a": "{{ name }}"}}],
                   "tenants": [{"name": "b", "selector": TEMPO, "key": "overrides.yaml", "format": "overrides"}]},
-    "optional rule": {"mode": "warn", "services": [{"name": "http-port-metrics"}]},
+    "named rule": {"mode": "warn", "services": [{"name": "http-port-metrics"}]},
+    "named and off": {"services": [{"name": "http-port-metrics", "mode": "off"}]},
     "its namesake": {"services": [{"name": "http-port-metrics", "selector": {"matchLabels": {"app": "a"}}, "annotations": {"a": "b"}}]},
     "no deletions": overrides(allowedChangers=["jane"], operations=["CREATE", "UPDATE"]),
     "deletions": overrides(deleteProtection=True),
     "key": overrides(keys=["overrides.yaml", "more.yaml"]),
     "label": overrides(selector={"matchLabels": {"app.kubernetes.io/name": "traces"}}),
     "every Service": {"services": [{"name": "a", "selector": {}, "annotations": {}}]},
-    "Secrets": {"configs": [{"name": "config", "secrets": True}]},
+    "no Secrets": {"configs": [{"name": "config", "secrets": False}]},
 }
 
 
@@ -58,13 +60,13 @@ def test_the_webhooks_send_what_the_values_select_and_the_chart_knows_the_mode_o
     assert checked.returncode == 0, checked.stdout
     known = json.loads(included("tempo-admission.policy", *values(CHANGES[name])))
     modes = {f"{rule['section']}/{rule['name']}: {rule['mode']}" for rule in known["rules"]}
-    modes |= {f"rollouts/{rule}: {mode}" for rule, mode in known["rollouts"].items() if mode != "off"}
+    modes |= {f"rollouts/{rule}: {mode}" for rule, mode in known["rollouts"].items()}
     assert modes == set(re.findall(r"(?m)^  (\w+/\S+: \w+) (?!.* defaults with)", checked.stdout))
 
 
 @pytest.mark.parametrize("recognize", [{"charts": ["traces", "tempo"]}, {"charts": []}, {"charts": [], "unlabelled": False}], ids=str)
 def test_the_webhooks_follow_recognize(tmp_path, recognize):
-    objects = rendered(*GIVEN, *values({"recognize": recognize}))
+    objects = rendered(*GIVEN, *AS_PRINTED, *values({"recognize": recognize}))
     (tmp_path / "policy.yaml").write_text(objects["ConfigMap", NAME]["data"]["policy.yaml"])
     assert webhooks(objects) == printed("--policy", tmp_path / "policy.yaml")
 
@@ -81,7 +83,7 @@ def test_what_is_not_judged_does_not_wait_for_the_pods():
     (overrides(limts=LIMITS), "limts"), ({"tenats": []}, "tenats"), (overrides(limits=[{"path": "a", "mx": 1}]), "mx"),
     ({"tenants": [{"name": "overides"}]}, "the new rule 'overides' in tenants needs a selector"),
     ({"inline": "extends: default\ntenants: ["}, "policy.inline is not a valid policy: error converting YAML to JSON: yaml: line 2"),
-    ({"preset": "recommended", "inline": "extends: recommended\n\tmode: warn"}, "yaml: line 2"),
+    ({"inline": "extends: default\n\tmode: warn"}, "yaml: line 2"),
     ({**overrides(), "existingConfigMap": "mine"}, "policy.tenants changes the preset")], ids=str)
 def test_a_mistake_fails_the_rendering(policy, why):
     assert why in refusal(*GIVEN, *values(policy))
@@ -125,8 +127,8 @@ def test_the_notes_know_of_a_policy_that_enforces_only_rollouts():
 
 
 def test_the_notes_leave_the_reach_of_own_rules_to_the_program():
-    said = notes(*values({"preset": "recommended", "recognize": {"charts": ["traces"]}, **CHANGES["narrower"]}), "--set", "mode=enforce")
-    assert "it enforces your policy" in said and "tempo-admission scan --policy installed" in said
+    said = notes(*values({"recognize": {"charts": ["traces"]}, **CHANGES["narrower"]}), "--set", "mode=enforce")
+    assert "it enforces your policy" in said and "tempo-admission scan" in said
     assert "refuses updates" not in said
 
 
@@ -139,29 +141,38 @@ OWN = yaml.safe_dump({**HEAD, "extends": "default"}) + "services: [{name: gatewa
     {}, {"severity": {OTHER: "error"}, **CHANGES["limit"]}, {"severity": {LOSS: "error"}}, {"inline": OWN.rstrip()},
     {"inline": f"{OWN}severity: {{}}\n"}, {"inline": f"{OWN}severity: {{{OTHER}: error}}\nlossMode: enforce\n"},
     {"inline": f"severity: # ours\n\n  # one Mimir\n    {OTHER}: error\n{OWN}"}], ids=range(7))
-def test_refuse_losses_adds_two_settings_and_changes_nothing_else(tmp_path, policy):
+def test_refuse_losses_adds_the_loss_mode_and_changes_nothing_else(tmp_path, policy):
     before, after = (rendered(*GIVEN, *values({**policy, "refuseLosses": refuses})) for refuses in (False, True))
     old = before["ConfigMap", NAME]["data"].get("policy.yaml") or yaml.safe_dump({**HEAD, "extends": "default"})
     files = after["ConfigMap", NAME]["data"]
     own, new = (yaml.load(text, yaml.BaseLoader) for text in (old, files["policy.yaml"]))  # every scalar as it is written
-    assert new == {**own, "lossMode": "enforce", "severity": {**own.get("severity", {}), LOSS: "error"}}
+    assert new == {**own, "lossMode": "enforce"}
     assert webhooks(after) == webhooks(before)
     checked = validate(tmp_path, files["policy.yaml"], files["webhooks.yaml"])
-    assert checked.returncode == 0 and "configs/config: warn" in checked.stdout, checked.stdout + checked.stderr
+    assert checked.returncode == 0, checked.stdout + checked.stderr
 
 
 @pytest.mark.parametrize("policy, why", [
     ({"severity": {LOSS: "warning"}}, "contradicts"), ({"inline": f"{OWN}lossMode: off\n"}, "contradicts"),
     ({"existingConfigMap": "mine"}, "`lossMode: enforce` in that file"),
-    ({"inline": json.dumps({**HEAD, "extends": "default"})}, "`lossMode: enforce` in that file")], ids=range(4))
+    ({"lossMode": "warn"}, "contradicts"), ({"inline": f"{OWN}severity: {{{LOSS}: warning}}\n"}, "contradicts"),
+    ({"inline": json.dumps({**HEAD, "extends": "default"})}, "cannot append policy.lossMode")], ids=range(6))
 def test_refuse_losses_is_never_ignored(policy, why):
     assert why in refusal(*GIVEN, *values({**policy, "refuseLosses": True}))
 
 
-@pytest.mark.parametrize("mode, said", [("enforce", "refuses updates that lose stored traces"),
-                                        ("warn", "policy.refuseLosses refuses nothing in warn mode")])
-def test_the_notes_say_whether_losses_are_refused(mode, said):
-    assert said in notes(*values({"refuseLosses": True}), "--set", f"mode={mode}")
+@pytest.mark.parametrize(("mode", "policy", "refuses"), [
+    ("enforce", {}, True), ("warn", {}, False), ("enforce", {"lossMode": "warn"}, False),
+    ("enforce", {"severity": {LOSS: "warning"}}, False), ("enforce", {"mode": "audit", "refuseLosses": True}, True)], ids=str)
+def test_the_notes_say_whether_losses_are_refused(mode, policy, refuses):
+    assert ("refuses updates that lose stored traces" in notes(*values(policy), "--set", f"mode={mode}")) == refuses
+
+
+@pytest.mark.parametrize("preset", ["default", "recommended"])
+@pytest.mark.parametrize("extends", ["default", "recommended"])
+def test_both_names_of_the_preset_give_the_same_webhooks(preset, extends):
+    named = rendered(*GIVEN, "--set", "mode=enforce", *values({"preset": preset, "inline": yaml.safe_dump({**HEAD, "extends": extends})}))
+    assert webhooks(named) == webhooks(rendered(*GIVEN, "--set", "mode=enforce"))
 
 
 @pytest.mark.parametrize("policy", [
@@ -189,4 +200,4 @@ def test_the_program_makes_of_values_what_the_chart_renders(tmp_path, policy):
 @pytest.mark.parametrize("file", sorted((DOCUMENTS / "policies").glob("*.yaml")), ids=lambda file: file.stem)
 def test_each_example_renders_on_the_documented_installation(file):
     flags = [*GIVEN, *OWNERS_CONFIRM, "--set-file", f"policy.inline={file}"]
-    assert "extends: recommended" in rendered(*flags)["ConfigMap", NAME]["data"]["policy.yaml"]
+    assert rendered(*flags)["ConfigMap", NAME]["data"]["policy.yaml"].startswith(file.read_text().rstrip())

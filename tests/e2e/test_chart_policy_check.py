@@ -23,8 +23,8 @@ JOB = f"{NAME}-policy-check"
 HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\n"
 FROM_FILE = HEAD + "commonAnnotations: {example.com/contact: {fromFile: contact}}\n"
 CAUSE = "did you mean 'ingestion.rate_limit_bytes'?"
-TO_AUDIT = ["--set", "mode=audit,failurePolicy=Ignore"]
-TO_ENFORCE = ["--set", "mode=enforce,failurePolicy=Fail"]
+TO_AUDIT = ["--set", "mode=audit"]
+TO_ENFORCE = ["--set", "mode=enforce"]
 RELEASED_DEFAULTS = {
     file["release"]: file["text"]
     for file in map(json.loads, gzip.decompress((REPOSITORY / "tests/functional/released/files.jsonl.gz").read_bytes()).splitlines())
@@ -156,6 +156,19 @@ def test_a_copy_of_the_webhooks_cannot_go_stale_unseen(cluster, release):
     assert "  ready\n" in scanned()
 
 
+@pytest.mark.parametrize("source", [{"inline": HEAD}, {"existingConfigMap": "own"}], ids=["inline", "existingConfigMap"])
+def test_webhooks_without_the_one_for_secrets_pass_the_hook_with_a_warning(release, source):
+    warning = "a tempo.yaml in a Secret is not checked"
+    release.give("ConfigMap", "own", {"policy.yaml": HEAD})
+    _, file = release.own_webhooks()
+    values = yaml.safe_load(file.read_text())
+    values["webhooks"]["validating"] = [one for one in values["webhooks"]["validating"] if "secrets" not in one["name"]]
+    file.write_text(yaml.safe_dump(values))
+    assert warning in release.passes(*policy(**source), "--values", file, checks=1)
+    assert warning in release.passes(checks=0)
+    assert warning not in release.passes(*release.own_webhooks(), checks=0)
+
+
 def test_the_hook_fails_if_the_chart_derives_too_little(release):
     chart = shutil.copytree(CHART, release.folder / "chart")
     template = chart / "templates" / "_rule-webhooks.tpl"
@@ -173,13 +186,16 @@ def test_the_notes_of_an_upgrade_say_only_what_changes_or_needs_action(release):
     assert "Keep Tempo out" in "\n".join(paragraphs("--values", CHART / "recommended-values.yaml"))
     assert paragraphs("--set", "replicaCount=3") == []
     enforcing = "\n".join(paragraphs(*TO_ENFORCE))
-    assert "scan --policy installed" in enforcing and "the API server refuses" in enforcing and "kubectl delete" in enforcing
+    assert "tempo-admission scan" in enforcing and "the API server refuses" in enforcing and "kubectl delete" in enforcing
     assert "Keep Tempo out" not in enforcing
     limited = "\n".join(paragraphs(*GOOD, checks=1))
-    assert "scan --policy installed" in limited and "While the webhook is down" not in limited
-    assert paragraphs("--set", "mode=audit")[-1].startswith("WARNING: an outage still refuses writes")
-    assert [text[:39] for text in paragraphs()] == ["WARNING: an outage still refuses writes"]
-    assert paragraphs("--set", "failurePolicy=Ignore") == ["While the webhook is down, the API server now stores every write unchecked."]
+    assert "tempo-admission scan" in limited and "While the webhook is down" not in limited
+    assert "WARNING: an outage still refuses writes" in paragraphs("--set", "mode=audit,failurePolicy=Fail")[-1]
+    still_closed, = paragraphs()
+    assert "WARNING: an outage still refuses writes" in still_closed
+    assert paragraphs("--set", "failurePolicy=auto") == [
+        "failurePolicy is Ignore, because mode is audit.\nWhile the webhook is down, the API server stores every write unchecked."]
+    assert paragraphs() == []
 
 
 def test_the_notes_give_the_guides_wait_as_long_as_pods_may_be_in_another_mode(release):
@@ -257,6 +273,16 @@ def test_with_the_values_of_an_earlier_release_the_hook_runs_and_the_scanner_has
     scanner, = cluster.api.get("Deployment", release.namespace, f"{NAME}-scan").body["spec"]["template"]["spec"]["containers"]
     assert scanner["resources"] == yaml.safe_load((CHART / "values.yaml").read_text())["scan"]["resources"]
     assert CAUSE in release.fails(*policy(inline="", tenants=MISSPELT))
+
+
+def test_the_notes_of_each_upgrade_say_what_reused_defaults_leave_unprotected(release):
+    chart = shutil.copytree(CHART, release.folder / "chart")
+    (chart / "values.yaml").write_text(RELEASED_DEFAULTS["0.6.0"])
+    release.passes(*TO_ENFORCE, chart=chart, checks=0)
+    reused = release.passes(checks=0)
+    assert "the webhook reads no ConfigMaps" in reused and "To fail closed, set failurePolicy=auto" in reused
+    renewed = release.run("upgrade", CHART, "--reset-then-reuse-values").stdout
+    assert "WARNING" not in renewed and "failurePolicy is Fail" in renewed
 
 
 def check_without_a_cluster(*arguments, namespace=NAME):

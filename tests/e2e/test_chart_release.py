@@ -13,7 +13,7 @@ from harness.release import CHART, Release
 from harness.sources import by_hand, by_openshift, patches_and_refuses
 from harness.tools import make_certs
 
-ENFORCE = ["--set", "mode=enforce", "--set", "failurePolicy=Fail"]
+ENFORCE = ["--set", "mode=enforce"]
 RENEW_AFTER = "tempo-admission.io/renew-after"
 
 
@@ -116,7 +116,7 @@ def test_an_installer_without_the_right_to_look_is_told_which_it_is(release):
 
 def test_a_webhook_that_stops_answering_blocks_no_write_with_the_longest_timeout(cluster, folder):
     """On a connection that is open already, no shorter timeout of the handshake ends the wait."""
-    with Release(cluster, folder / "stopped", "--set", "mode=enforce,timeoutSeconds=30", replicas=1) as release:
+    with Release(cluster, folder / "stopped", "--set", "mode=enforce,failurePolicy=Ignore,timeoutSeconds=30", replicas=1) as release:
         both_files = tenants(cluster.create_namespace("stopped"), BAD_OVERRIDES)
         both_files["data"]["tempo.yaml"] = "storage: {trace: {backend: local}}\n"
         harmless = both_files | {"data": both_files["data"] | {"overrides.yaml": "overrides: {}\n"}}

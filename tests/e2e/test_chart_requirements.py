@@ -57,15 +57,16 @@ def test_the_scanner_has_no_cpu_limit_that_a_limit_range_could_refuse(installed_
     assert "cpu" not in scanner["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"]
 
 
-def test_the_security_page_begins_with_what_the_readmes_command_grants(installed_as_in_the_readme):
+def test_the_security_page_marks_what_the_readmes_command_grants(installed_as_in_the_readme):
     def grants(objects):
         rules = [rule for (kind, _), one in objects.items() if kind.endswith("Role") for rule in one["rules"]]
         found = {f"{verb} {resource}" for rule in rules for verb in rule["verbs"] for resource in rule["resources"]}
         policy = yaml.safe_load(objects["ConfigMap", NAME]["data"]["policy.yaml"])
         return found | ({"confirm a loss"} if policy.get("ownersConfirm") else set())
 
-    rows = table_in(next(iter(sections("../SECURITY.md").values())))
-    documented = {row["value"].strip("`"): re.match(r"confirm a loss|\w+ \w+", re.sub(r"[`[]", "", row["may"].lower()))[0] for row in rows}
+    rows = table_in(sections("../SECURITY.md")["RBAC permissions"])
+    allowed = {row["value"].split("`")[1]: re.sub(r"[`[]", "", row["what it allows"].lower()) for row in rows}
+    documented = {value: re.search(r" may (confirm a loss|\w+ \w+)", text)[1] for value, text in allowed.items() if "**on.**" in text}
     assert grants(installed_as_in_the_readme()) == set(documented.values())
     for value, grant in documented.items():
         assert grants(installed_as_in_the_readme("--set", f"{value}=false")) == set(documented.values()) - {grant}

@@ -1,10 +1,11 @@
-"""tempo.yaml in the overlay `enforce`: warned of, and refused only where a policy enforces it. Going back always works."""
+"""tempo.yaml in the overlay `enforce`: refused, unless a policy lowers its rule to a warning. Going back always works."""
 
 import pytest
 
 from harness.objects import tempo_labels, unique
 from harness.tools import MANIFESTS
 
+DEFAULT = (MANIFESTS / "base" / "policy.yaml").read_text()
 OF_2_10 = "compactor: {disabled: false}\n"
 OF_3_0 = "live_store: {fail_on_high_lag: true}\n"
 OLD, NEW = (OF_2_10, "2.10.5"), (OF_3_0, "3.0.3")
@@ -26,12 +27,12 @@ def installation(install):
 
 def policy(changes):
     """The default policy with these changes to its rule for tempo.yaml."""
-    return (MANIFESTS / "base" / "policy.yaml").read_text() + f"configs: [{{name: config, {changes}}}]\n"
+    return DEFAULT + f"configs: [{{name: config, {changes}}}]\n"
 
 
 @pytest.fixture(params=["warn", "enforce"])
 def namespace(request, cluster, installation):
-    """With the default policy, and with its rule for tempo.yaml enforced."""
+    """With the rule for tempo.yaml lowered to a warning, and enforced."""
     installation.use_policy(policy(f"mode: {request.param}"))
     return cluster.create_namespace("config")
 
@@ -48,7 +49,7 @@ def test_upgrade_and_rollback_pass_and_only_the_lowered_label_is_a_warning(clust
 
 
 def test_rollback_to_a_file_that_was_always_wrong_is_possible(cluster, installation):
-    """A release from before the webhook: with the default policy nothing holds it up."""
+    """A release from before the webhook: nothing holds it up once the rule only warns."""
     installation.use_policy(policy("mode: warn"))
     namespace, name = cluster.create_namespace("config"), unique("config")
     assert cluster.api.create(config(namespace, name, *NEW)).ok
@@ -69,21 +70,16 @@ def test_image_tag_below_the_label_is_never_stuck(cluster, installation):
     assert answer.ok and not answer.warnings, (answer.message, answer.warnings)
 
 
-def test_enforced_it_is_refused_and_nothing_else_in_the_object_is_blamed(cluster, installation):
-    installation.use_policy(policy("mode: enforce"))
+def test_by_default_it_is_refused_and_nothing_else_in_the_object_is_blamed(cluster, installation):
+    installation.use_policy(DEFAULT)
     answer = cluster.api.create(config(cluster.create_namespace("config"), unique("config"), OF_2_10, "3.0.3"))
     assert answer.code == 422
     assert [cause["field"] for cause in answer.body["details"]["causes"]] == ["data[tempo.yaml].compactor"]
 
 
-def test_a_secret_is_judged_where_the_policy_asks_and_shows_nothing(cluster, installation, tmp_path):
-    """The chart's `configStorageType: Secret`. The webhook never fails closed, and repeats no value."""
-    asking = policy("mode: enforce, secrets: true")
-    file = tmp_path / "policy.yaml"
-    file.write_text(asking)
-    installation.use_policy(asking)
-    installation.register(file)
-    installation.wait_until_called()
+def test_a_secret_is_judged_and_shows_nothing(cluster, installation):
+    """The chart's `configStorageType: Secret`."""
+    installation.use_policy(DEFAULT)
     namespace = cluster.create_namespace("config")
     secret = {**config(namespace, unique("config"), "server: {log_level: hunter2}\n", "3.0.3"), "kind": "Secret"}
     secret["stringData"] = secret.pop("data")

@@ -110,7 +110,7 @@ def test_a_plugin_that_fails_is_named_and_heard(desk):
     desk.use_plugin("echo 'please log in' >&2; exit 7")
     done = desk.run("scan")
     assert done.returncode == 2 and "please log in" in done.stderr
-    assert re.search("cannot list deployments: .*login failed with exit code 7", done.stderr), done.stderr
+    assert re.search("cannot list validatingwebhookconfigurations: .*login failed with exit code 7", done.stderr), done.stderr
 
 
 def test_the_flags_choose_the_file_and_the_context(cluster, desk):
@@ -141,9 +141,9 @@ def test_the_proxy_variable_and_the_path_of_the_server_are_used(desk):
         # Go takes no proxy for 127.0.0.1. Without one, this address would reach the same server.
         desk.server["server"] = url = f"http://0.0.0.0:{proxy.server_port}/k8s/clusters/a"
         desk.environment["HTTP_PROXY"] = f"http://127.0.0.1:{proxy.server_port}"
-        assert "cannot list deployments: 418" in desk.run("scan").stderr
+        assert "cannot list validatingwebhookconfigurations: 418" in desk.run("scan").stderr
         proxy.shutdown()
-    assert asked == [f"{url}/apis/apps/v1/deployments?limit=100"]
+    assert asked == [f"{url}/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations?limit=100"]
 
 
 def test_a_user_of_one_namespace_needs_no_right_to_a_kind_that_is_not_defined(cluster, desk):

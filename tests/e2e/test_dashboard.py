@@ -60,8 +60,9 @@ def scanner_of_broken_objects(cluster, folder):
     expired["data"] = {"tenants.yaml": json.dumps(declared)}
     for obj in (tenants(namespace, BAD_OVERRIDES, "tempo-runtime"), service(namespace, "tempo-querier"), expired):
         assert cluster.api.create(obj).ok
+    # The scanner has its own policy, because the traffic breaks the installed one.
     return Scanner(folder / "scan.log", "--every=5s", f"--namespace={namespace}", "--webhook-name=tempo-admission",
-                   *access_flags(cluster, folder / "token"))
+                   "--policy=preset:default", *access_flags(cluster, folder / "token"))
 
 
 def write_results(cluster, panels, seconds):

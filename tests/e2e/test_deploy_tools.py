@@ -57,7 +57,8 @@ def check(folder, argument, text=None):
                           capture_output=True, timeout=120, check=False)
     assert done.returncode in (0, 1), f"{folder}: {done.stderr}"
     report = json.loads(done.stdout)
-    assert done.returncode == bool(errors_in(report)), f"{folder}: the exit code disagrees with the findings"
+    has_outage = any(finding["impact"] == "outage" for result in report["results"] for finding in result["findings"])
+    assert done.returncode == (bool(errors_in(report)) or has_outage), f"{folder}: the exit code disagrees with the findings"
     return report
 
 

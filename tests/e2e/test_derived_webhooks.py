@@ -8,7 +8,7 @@ import subprocess
 
 import pytest
 import yaml
-from harness.chart_output import GIVEN, NAME, printed, rendered, webhooks
+from harness.chart_output import AS_PRINTED, GIVEN, NAME, printed, rendered, webhooks
 from harness.drawn_rules import PLACES, TEMPO, drawn_policy, handwritten
 from harness.objects import BAD_OVERRIDES, service, tenants
 from harness.processes import wait_until
@@ -44,10 +44,10 @@ def test_the_chart_and_the_program_derive_the_same_webhooks(tmp_path, seed):
     policy, file = drawn_policy(seed), tmp_path / "policy.yaml"
     if seed % 2:
         file.write_bytes(handwritten(policy, seed).encode())
-        objects = rendered(*GIVEN, *CLOSED, "--set-file", f"policy.inline={file}")
+        objects = rendered(*GIVEN, *AS_PRINTED, *CLOSED, "--set-file", f"policy.inline={file}")
     else:
         merged(policy, file)
-        objects = rendered(*GIVEN, *CLOSED, *as_values(policy))
+        objects = rendered(*GIVEN, *AS_PRINTED, *CLOSED, *as_values(policy))
     assert by_name(webhooks(objects)) == by_name(printed("--policy", file, "--fail-closed"))
     if registered := objects["ConfigMap", NAME]["data"].get("webhooks.yaml"):
         hook = subprocess.run([binary(), "policy", "validate", file, "--webhooks=-"], input=registered, text=True, capture_output=True,
@@ -58,10 +58,10 @@ def test_the_chart_and_the_program_derive_the_same_webhooks(tmp_path, seed):
 @pytest.mark.parametrize("seed", range(6))
 def test_mode_and_failure_policy_change_no_name(seed):
     def names(modes):
-        objects = rendered(*GIVEN, *as_values(drawn_policy(seed)), "--set", f"rolloutsFailClosed=true,{modes}")
+        objects = rendered(*GIVEN, *as_values(drawn_policy(seed)), "--set", modes)
         return [[webhook["name"] for webhook in objects[kind, NAME]["webhooks"]] for kind in KINDS.values()]
 
-    assert names("mode=enforce,failurePolicy=Fail") == names("mode=audit,failurePolicy=Ignore") == names("mode=off,failurePolicy=Fail")
+    assert names("mode=enforce") == names("mode=enforce,failurePolicy=Fail") == names("mode=audit") == names("mode=off,failurePolicy=Fail")
 
 
 def installed_webhooks(cluster, folder):
@@ -142,7 +142,6 @@ def test_the_drawn_policies_differ_in_what_an_outage_refuses(sent):
 
 
 OVERLAPPING = {
-    "preset": "recommended",
     "services": [{"name": f"team-{number}", "selector": {}, "annotations": {"example.com/team": "a"}} for number in range(6)],
     "tenants": [{"name": f"gold-{number}", "selector": {"matchLabels": {"tier": "gold"}}, "key": "overrides.yaml", "format": "overrides",
                  "limits": [{"path": "ingestion.rate_limit_bytes", "max": 5, "mode": "warn"}]} for number in range(6)]}
@@ -151,7 +150,7 @@ GOLD = {**TEMPO, "tier": "gold"}
 
 @pytest.fixture(scope="module")
 def overlapping(cluster, folder):
-    values = "mode=enforce,events.enabled=true,policyCheck.enabled=false,timeoutSeconds=5"
+    values = "mode=enforce,failurePolicy=Ignore,events.enabled=true,policyCheck.enabled=false,timeoutSeconds=5"
     with Release(cluster, folder / "overlapping", "--set", values, *as_values(OVERLAPPING)) as release:
         yield release
 

@@ -4,10 +4,11 @@ import json
 import re
 
 import pytest
-from harness.documented import Reader, sections, shell_blocks
-from harness.documented_steps import INSTALL, OPERATE, follow, install_with_helm, uninstall
+import yaml
+from harness.documented import Reader, sections, shell_blocks, yaml_blocks
+from harness.documented_steps import INSTALL, OPERATE, edit_values, follow, install_with_helm, uninstall, upgrade
 from harness.installation import NAME, NAMESPACE
-from harness.objects import GOOD_OVERRIDES, monitoring_kind, tenants
+from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, monitoring_kind, tenants
 from harness.processes import wait_until
 
 TEMPO_YAML = "storage: {trace: {backend: gcs, gcs: {bucket_name: spans}}}"
@@ -53,11 +54,36 @@ def test_a_policy_file_takes_effect_and_losses_stay_refused(cluster, reader, ins
     assert not shorter.ok and "change/loses-traces" in shorter.message
 
 
+@pytest.mark.parametrize(("example", "checked"), [(0, ["tempo-prod"]), (1, ["tempo-prod", "tempo-other"])], ids=["selector", "exemption"])
+def test_only_the_chosen_namespaces_are_checked(cluster, reader, installation, example, checked):
+    def refusing():
+        return [name for name in namespaces if not cluster.api.create(tenants(name, BAD_OVERRIDES), dry_run=True).ok]
+
+    namespaces = ["tempo-prod", "tempo-other", "sandbox"]
+    for name in namespaces:
+        cluster.kubectl("create", "namespace", name, check=False)
+    assert refusing() == namespaces
+    edit_values(reader, yaml.safe_load(yaml_blocks(INSTALL["Choose the namespaces"])[example]))
+    upgrade(reader, installation, *shell_blocks(OPERATE["Changing the policy"]))
+    wait_until(lambda: refusing() == checked, "only the chosen namespaces to be checked")
+
+
+def test_the_events_and_the_log_say_what_was_refused_and_for_whom(cluster, reader, installation):
+    list_events, count_in_log = shell_blocks(OPERATE["See what was refused"])
+    namespace = cluster.create_namespace("refused")
+    user = cluster.kubectl("auth", "whoami", "--output=jsonpath={.status.userInfo.username}").stdout
+    assert not cluster.api.create(tenants(namespace, BAD_OVERRIDES, "runtime")).ok
+    event = wait_until(lambda: re.search(rf"{namespace} .*", reader.type(list_events)), "an Event")[0]
+    assert "configmap/runtime" in event and user in event and "overrides/unknown-field" in event
+    counted = wait_until(lambda: search_logs(count_in_log, reader, installation), "a line in the log")
+    assert [line.split() for line in counted] == [["1", user, f"{namespace}/runtime"]]
+
+
 def search_logs(command, reader, installation):
     """Returns the lines that the second half of the command prints. Only a kubelet could answer its first half."""
     _, search = command.strip().split(" |\n")
     (reader.folder / "log").write_text("".join(replica.process.output() for replica in installation.replicas))
-    return reader.type(f"{search} < log", exit_codes=(0, 1)).splitlines()
+    return reader.type(f"< log {search}", exit_codes=(0, 1)).splitlines()
 
 
 def test_each_pod_confirms_a_changed_policy_once_it_has_loaded_it(reader, installation):

@@ -36,9 +36,8 @@ TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}
 TYPED_IN_TUTORIAL = {"Try it", "Annotate existing Services", "Why was my Service not patched?", "What the built-in rules refuse",
                      "Read a refusal", "Shorten a retention on purpose"}
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
-TYPED_IN_DOCUMENTED_VALUES = {"Confirm that the policy is loaded", "Who changed a limit", "Alerts and dashboard"}
+TYPED_IN_DOCUMENTED_VALUES = {"Confirm that the policy is loaded", "See what was refused", "Who changed a limit", "Alerts and dashboard"}
 TYPED_IN_AUDIT_TO_ENFORCE = {"Get the report", "Share the report", "Enforce in some namespaces only"}
-TYPED_IN_PAGE_TO_PAGE = {"The rules in force"}
 AGAIN = f"kubectl apply -k {FOLDER}"
 
 
@@ -66,7 +65,7 @@ def test_kustomize_works_as_written_from_the_first_command_to_the_last(cluster, 
 def test_every_section_with_commands_is_typed_in_here():
     found = {heading for page in PAGES for heading, text in page.items() if shell_blocks(text)}
     assert found == (TYPED | TYPED_IN_GITOPS | TYPED_IN_TUTORIAL | TYPED_IN_PROVISIONING | TYPED_IN_DOCUMENTED_VALUES
-                     | TYPED_IN_AUDIT_TO_ENFORCE | TYPED_IN_PAGE_TO_PAGE)
+                     | TYPED_IN_AUDIT_TO_ENFORCE)
 
 
 def test_no_command_escapes_the_tests_in_a_block_without_a_language():
@@ -164,7 +163,8 @@ def rotate_the_ca_in_the_order_of_the_table(cluster, reader, installation):
 
 
 def change_the_policy(cluster, reader, installation):
-    reader.edit(f"{FOLDER}/policy.yaml", "services:", "services:\n- {name: component-metrics, annotations: {prometheus.io/path: /other}}")
+    reader.edit(f"{FOLDER}/policy.yaml", "ownersConfirm: true",
+                "ownersConfirm: true\nservices: [{name: component-metrics, annotations: {prometheus.io/path: /other}}]")
     apply_folder(reader, installation)
     installation.sync_and_wait("policy")
     answer = cluster.api.create(service("tempo"), dry_run=True)
@@ -206,7 +206,7 @@ def turn_it_off(cluster, reader, installation):
 
 def remove_everything(cluster, reader, installation):
     command = f"kubectl delete -k {FOLDER} --ignore-not-found"
-    assert f"`{command}`" in sections("recipes/remove-what-is-left.md")["1. Remove the webhook"]
+    assert f"`{command}`" in sections("uninstall.md")["1. Remove the webhook"]
     reader.type(f"{command} --wait=false")  # a namespace is removed when its controller has emptied it
     assert cluster.api.get("Deployment", NAMESPACE, NAME).code == 404
     cluster.finalize_namespace(NAMESPACE)

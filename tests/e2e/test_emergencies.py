@@ -154,7 +154,7 @@ def test_a_leaked_password_ends_and_the_team_gets_another(cluster, reader, tempo
     assert teams.upgrade()[0].returncode == 0
     engineer, leaked = Engineer(tempo, "A leaked token"), teams.login("write-shop")
     upgrade, = engineer.commands
-    revoked = yaml.safe_dump(engineer.values)
+    revoked = yaml.safe_dump(engineer.values | provisioning.NO_NETWORK_POLICY)
     with Gateway(teams.folder / "nginx") as gateway, provisioning.running_jobs(cluster, tempo.namespace, teams.folder / "hook"):
         def answer(login):
             gateway.mount(teams.secret("tempo-gateway-htpasswd"))

@@ -84,6 +84,20 @@ def test_the_value_of_another_policy_is_reported_and_kept(services):
     assert services.annotations("shared")["team"] == "red"
 
 
+def test_an_upgrade_neither_adds_nor_drops_a_setting_of_a_live_load_balancer(services):
+    pool = "metallb.io/address-pool"
+    services.write("apply", "public", "LoadBalancer")
+    services.write("apply", "private", "LoadBalancer", **{pool: "private"})
+    selector = {"matchLabels": TEMPO}
+    services.enforce([{"name": "pool", "selector": selector, "annotations": {pool: "private", "owner": "tracing"}}])
+    assert "next update adds owner;" in services.scan("--annotate") and "owner" not in services.annotations("public")
+    for verb in ("apply", "apply --server-side --force-conflicts", "replace"):
+        public, private = (services.write(verb, name, "LoadBalancer", release=verb) for name in ("public", "private"))
+        assert (public.returncode, public.stderr.count(pool), private.returncode, private.stderr.count(pool)) == (0, 1, 0, 0)
+        assert [services.annotations(name).get(pool) for name in ("public", "private")] == [None, "private"]
+        assert services.annotations("public")["owner"] == "tracing"
+
+
 def test_a_load_balancer_is_new_once_and_then_keeps_its_values(services):
     services.write("create", "edge")
     assert "denied" in services.write("replace", "edge", "LoadBalancer", **{SCHEME: "internet-facing"}).stderr
@@ -94,4 +108,27 @@ def test_a_load_balancer_is_new_once_and_then_keeps_its_values(services):
     for verb in ("apply --server-side", "replace"):
         assert "live load balancer" in services.write(verb, "edge", "LoadBalancer").stderr
         assert services.annotations("edge") == live
-    assert "kubectl" not in services.scan("--annotate") and services.annotations("edge") == live
+    assert "zone=south" not in services.scan("--annotate") and services.annotations("edge") == live
+
+
+def test_the_command_in_the_warning_updates_the_owner_of_a_load_balancer(cluster, services):
+    services.write("create", "edge", "LoadBalancer")
+    services.enforce(rules("blue", "north"))
+    warnings = services.write("apply --server-side", "edge", "LoadBalancer").stderr
+    assert "team keeps its old value on a live load balancer" in warnings and services.annotations("edge")["team"] == "red"
+    cluster.kubectl(*shlex.split(re.search(r"kubectl (annotate .*)", warnings)[1]))
+    assert services.write("apply --server-side", "edge", "LoadBalancer").stderr == "" and services.annotations("edge")["team"] == "blue"
+
+
+def test_a_preview_counts_the_services_that_the_new_policy_then_changes(services):
+    for name, kind, annotations in (("follows", "ClusterIP", {}), ("own", "ClusterIP", {"team": "red"}), ("edge", "LoadBalancer", {})):
+        services.write("apply --server-side", name, kind, **annotations)
+    before = {name: services.annotations(name) for name in ("follows", "own", "edge")}
+    proposed = [rules("blue", "")[0], rules("", "south")[1]]
+    services.policy.write_text(json.dumps(json.loads(services.policy.read_text()) | {"services": proposed}))
+    assert "team keeps its old value" in services.scan()
+    difference = json.loads(services.scan("--format", "json"))["difference"]
+    assert (difference["newViolations"], difference["changedServices"]) == (1, 1)
+    services.enforce(proposed)
+    services.scan("--annotate")
+    assert [name for name in before if services.annotations(name) != before[name]] == ["follows"]

@@ -21,10 +21,9 @@ def test_the_chart_registers_what_the_program_prints_and_only_that_name_fails_cl
 
     namespace = cluster.create_namespace("by-hand")
     namespaces = [namespace, "more"]  # For a single one, the program prints the shorter matchLabels.
-    rules = {"preset": "recommended",
-             "tenants": [{"name": "by-hand", "namespaces": namespaces, "names": ["span-*"], "key": "caps.yml", "format": "overrides"}],
+    rules = {"tenants": [{"name": "by-hand", "namespaces": namespaces, "names": ["span-*"], "key": "caps.yml", "format": "overrides"}],
              "configs": [{"name": "main", "namespaces": namespaces, "names": ["a.b", "c"], "keys": ["main.yml", "b.yml"]}]}
-    release = Release(cluster, folder / "by-name", "--set", "mode=enforce,failurePolicy=Fail,policyCheck.enabled=false",
+    release = Release(cluster, folder / "by-name", "--set", "mode=enforce,policyCheck.enabled=false",
                       "--set-json", f"policy={json.dumps(rules)}")
     try:
         release.start()

@@ -6,6 +6,7 @@ import pytest
 
 from harness import charts
 from harness.objects import NOT_SCRAPED, SERVES_METRICS
+from harness.tools import MANIFESTS
 
 # By component, from the default policy's table; components in neither set are left alone.
 METRICS = {
@@ -46,7 +47,8 @@ DEFAULT, EVERYTHING = expected(charts.OLDEST), expected(charts.OLDEST, everythin
 
 @pytest.fixture(scope="module")
 def installation(install):
-    return install("enforce")
+    """The charts' value `everything` turns on multitenancy, which loses traces. These tests are about Services."""
+    return install("enforce", policy=(MANIFESTS / "base" / "policy.yaml").read_text() + "lossMode: warn\n")
 
 
 @pytest.fixture

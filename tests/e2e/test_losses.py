@@ -1,13 +1,13 @@
-"""An update that shortens a retention: a warning, a refusal under the chart's value for that, and the two ways past it."""
+"""An update that shortens a retention: its refusal, the two ways past it, and the mode that only warns."""
 
 import re
 
 import pytest
-from harness.chart_output import GIVEN, NAME, rendered
 from harness.objects import tempo_labels, tenants, unique
 from harness.tools import MANIFESTS
 
 CODE = "[change/loses-traces]"
+POLICY = (MANIFESTS / "base" / "policy.yaml").read_text()
 
 
 def of_tenant(namespace, name, retention):
@@ -37,12 +37,6 @@ def installation(install):
     return install("enforce")
 
 
-@pytest.fixture(scope="module")
-def refusing():
-    """The policy that the chart writes."""
-    return rendered(*GIVEN, "--set", "policy.refuseLosses=true")["ConfigMap", NAME]["data"]["policy.yaml"]
-
-
 @pytest.fixture(params=[of_tenant, of_process])
 def store(request, cluster, installation):
     """store() creates a ConfigMap that keeps traces for 25 days in a new namespace, and returns update(retention)."""
@@ -55,19 +49,19 @@ def store(request, cluster, installation):
     return create
 
 
-def test_a_shorter_retention_is_a_warning_by_default(installation, store):
-    installation.use_policy((MANIFESTS / "base" / "policy.yaml").read_text())
+def test_a_shorter_retention_is_a_warning_with_loss_mode_warn(installation, store):
+    installation.use_policy(POLICY + "lossMode: warn\n")
     answer = store()("120h")
     assert answer.ok, answer.message
     assert any("from 25d to 5d" in warning and CODE in warning for warning in answer.warnings), answer.warnings
 
 
-def test_the_printed_suppression_lets_this_loss_pass_and_no_other(installation, refusing, store):
-    installation.use_policy(refusing)
+def test_the_printed_suppression_lets_this_loss_pass_and_no_other(installation, store):
+    installation.use_policy(POLICY)
     update, update_elsewhere = store(), store()
     refused = update("120h")
     assert not refused.ok and CODE in refused.message, refused.message
-    installation.use_policy(refusing + "suppressions:\n" + re.search(r"- \{code: .*\}", refused.message)[0] + "\n")
+    installation.use_policy(POLICY + "suppressions:\n" + re.search(r"- \{code: .*\}", refused.message)[0] + "\n")
     assert CODE in update("96h").message
     assert CODE in update_elsewhere("120h").message
     answer = update("120h")
@@ -75,8 +69,8 @@ def test_the_printed_suppression_lets_this_loss_pass_and_no_other(installation, 
     assert ["confirmed: " in warning for warning in answer.warnings if CODE in warning] == [True], answer.warnings
 
 
-def test_an_upgrade_that_drops_the_retention_is_refused_until_the_hint_is_followed(cluster, installation, refusing):
-    installation.use_policy(refusing)
+def test_an_upgrade_that_drops_the_retention_is_refused_until_the_hint_is_followed(cluster, installation):
+    installation.use_policy(POLICY)
     place = cluster.create_namespace("losses"), unique("tempo")
     assert cluster.api.create(config(*place, "2.10.5", "compactor: {compaction: {block_retention: 600h}}\n")).ok
     refused = cluster.api.replace(config(*place, "3.0.3", ""))
@@ -88,11 +82,3 @@ def test_an_upgrade_that_drops_the_retention_is_refused_until_the_hint_is_follow
         text = f"{{{key}: {text}}}"
     answer = cluster.api.replace(config(*place, "3.0.3", text[1:-1] + "\n"))
     assert answer.ok and not any(CODE in warning for warning in answer.warnings), (answer.message, answer.warnings)
-
-
-def test_another_error_in_tempo_yaml_stays_a_warning(cluster, installation, refusing):
-    installation.use_policy(refusing)
-    place = cluster.create_namespace("losses"), unique("tempo")
-    assert cluster.api.create(config(*place, "3.0.3", "")).ok
-    answer = cluster.api.replace(config(*place, "3.0.3", "querier: {max_concurent_queries: 5}\n"))
-    assert answer.ok and any("[config/unknown-field]" in warning for warning in answer.warnings), (answer.message, answer.warnings)

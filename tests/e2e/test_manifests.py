@@ -1,13 +1,16 @@
 """Every manifest is valid for the real API server and kubeconform, and has the expected content."""
 
 import re
+import shutil
 import subprocess
+from operator import itemgetter
 
 import pytest
 import yaml
 
+from harness.documented import sections
 from harness.openapi import write_schemas
-from harness.tools import MANIFESTS, binary, tool
+from harness.tools import MANIFESTS, binary, make_certs, tool
 
 OVERLAYS = ["audit-only", "enforce", "cert-manager"]
 EVERYTHING = ["base", *(f"overlays/{name}" for name in OVERLAYS)]
@@ -75,13 +78,42 @@ def test_policy_of_the_manifests_is_the_built_in_one_in_its_mode(folder, mode):
 
 
 @pytest.mark.parametrize("kustomization", EVERYTHING)
-def test_only_enforce_fails_closed_and_only_for_tenants(cluster, kustomization):
-    closed = [(document["kind"], webhook["name"])
-              for document in yaml.safe_load_all(rendered(cluster, kustomization))
-              for webhook in document.get("webhooks", []) if webhook["failurePolicy"] == "Fail"]
-    expected = [("ValidatingWebhookConfiguration", f"{name}.tempo-admission.io")
-                for name in ("overrides", "tenants", "overrides-by-chart")]
-    assert closed == (expected if kustomization == "overlays/enforce" else [])
+def test_the_webhooks_are_those_generated_for_the_policy_and_only_enforce_fails_closed(cluster, kustomization):
+    def webhooks(text):
+        return {document["kind"]: document["webhooks"] for document in yaml.safe_load_all(text) if "webhooks" in document}
+
+    flag = "--fail-closed" if kustomization == "overlays/enforce" else "--fail-open"
+    generated = subprocess.check_output([binary(), "policy", "webhooks", "--policy", MANIFESTS / "base" / "policy.yaml", flag])
+    shipped = webhooks(rendered(cluster, kustomization))
+    for kind, expected in webhooks(generated).items():
+        # A patch changes the order of the webhooks.
+        assert sorted(shipped[kind], key=itemgetter("name")) == sorted(expected, key=itemgetter("name"))
+
+
+def test_enforce_fails_closed_for_the_tenants_and_for_tempo_yaml(cluster):
+    configuration, = objects(cluster, "overlays/enforce", "ValidatingWebhookConfiguration")
+    closed = {webhook["name"].split(".")[0] for webhook in configuration["webhooks"] if webhook["failurePolicy"] == "Fail"}
+    assert closed == {"overrides", "overrides-by-chart", "tenants", "config", "config-by-chart", "config-secrets", "config-secrets-by-chart"}
+
+
+@pytest.mark.parametrize("alias, overlay", [("recommended-audit", "audit-only"), ("recommended-enforce", "enforce")])
+def test_an_alias_builds_the_same_objects(cluster, alias, overlay):
+    assert rendered(cluster, f"overlays/{alias}") == rendered(cluster, f"overlays/{overlay}")
+
+
+@pytest.mark.parametrize("overlay", sorted(folder.name for folder in (MANIFESTS / "overlays").iterdir()))
+def test_an_overlay_grants_nothing_and_reads_config_maps_with_the_components_of_the_manual(cluster, tmp_path, overlay):
+    assert "rbac.authorization.k8s.io" not in rendered(cluster, f"overlays/{overlay}")
+    shutil.copytree(MANIFESTS, tmp_path / "manifests")
+    folder = tmp_path / "my-tempo-admission"
+    make_certs("issue", folder / "certificates")
+    documented = re.search(r"(?s)<<'EOF'\n(.*?)EOF", sections("kustomize.md")["Start the pods"])[1]
+    (folder / "kustomization.yaml").write_text(documented.replace("overlays/own-policy", f"overlays/{overlay}"))
+    deployment, = objects(cluster, folder, "Deployment")
+    pod = deployment["spec"]["template"]["spec"]
+    assert pod["automountServiceAccountToken"] and pod["containers"][0]["args"].count("--read-configmaps") == 1
+    granted = [(rule["resources"], rule["verbs"]) for role in objects(cluster, folder, "ClusterRole") for rule in role["rules"]]
+    assert (["configmaps"], ["get"]) in granted
 
 
 def test_the_drain_fits_into_the_grace_period(deployment):

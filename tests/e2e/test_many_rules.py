@@ -19,10 +19,10 @@ APART = {"by label and namespace": lambda team: {"selector": {"matchLabels": {**
 
 def values_file(folder, selection, teams):
     names = [f"team-{number}" for number in range(teams)]
-    policy = {"preset": "recommended",
+    policy = {"preset": "default",
               "tenants": [{"name": team, "key": "overrides.yaml", "format": "overrides", "deleteProtection": True, **selection(team)}
                           for team in names]}
-    (folder / "values.json").write_text(json.dumps({"mode": "enforce", "failurePolicy": "Fail", "policy": policy}))
+    (folder / "values.json").write_text(json.dumps({"mode": "enforce", "policy": policy}))
     return folder / "values.json"
 
 

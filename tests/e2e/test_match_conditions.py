@@ -29,7 +29,7 @@ def test_case_135_true_calls_and_false_skips(cluster, namespace):
     assert cluster.api.create(tenants(namespace, GOOD_OVERRIDES)).ok
     assert calls(cluster) == before + 1
     without_key = tenants(namespace, "")
-    without_key["data"] = {"tempo.yaml": "x"}
+    without_key["data"] = {"notes.txt": "x"}
     assert cluster.api.create(without_key).ok
     assert calls(cluster) == before + 1
 

@@ -112,4 +112,4 @@ def test_missing_webhooks_for_workloads_are_mentioned(cluster, release):
     assert cluster.api.merge(*configuration, {"webhooks": [hook for hook in webhooks if hook["rules"][0]["apiGroups"] != ["apps"]]}).ok
     answer, reasons = verdict_in(namespace, release)
     assert cluster.api.merge(*configuration, {"webhooks": webhooks}).ok
-    assert answer == "yes" and "workloads are not checked" in reasons
+    assert answer == "yes" and "their webhooks are missing: workloads.tempo-admission.io" in reasons

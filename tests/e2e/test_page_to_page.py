@@ -24,7 +24,7 @@ from harness.policy_check import checking_policies
 from harness.processes import wait_until
 
 AUDIT, TESTING = sections("audit-mode.md"), sections("recipes/test-your-policy.md")
-CHART_PAGE = sections("../charts/tempo-admission/README.md")
+LIST_RULES = f"helm get values {NAME} -n {NAMESPACE} --all -o yaml | tempo-admission policy validate -"
 PROD, STAGING = "tempo-prod", "tempo-staging"
 
 
@@ -74,11 +74,11 @@ def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installa
     upgrade(shell_blocks(TESTING["3. Install it"])[0])
     load_policy_if_confirmed(TESTING["3. Install it"], installation)
     assert refusing(with_rate("shop")) == [STAGING] and "not ready" in scan(1)
-    assert "above 20MB" in type_(shell_blocks(CHART_PAGE["The rules in force"])[0])
-    assert "the installed one differs" in type_(f"tempo-admission scan --policy preset:recommended -n {STAGING}")
+    assert "above 20MB" in type_(LIST_RULES)
+    assert "the installed one differs" in type_(f"tempo-admission scan --policy preset:default -n {STAGING}")
 
     (reader.folder / "policy.yaml").write_text(
-        "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\nexempt: {namespaces: [sandbox]}\n"
+        "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\nexempt: {namespaces: [sandbox]}\n"
         "tenants:\n- name: overrides\n  limits:\n  - {path: ingestion.rate_limit_bytes, max: 20MB, namespaces: [tempo-staging]}\n"
         "  - {path: ingestion.rate_limit_bytes, max: 40MB, tenants: [shop], until: 2099-01-01}\n")
     reusing = f"helm upgrade {NAME} charts/{NAME} --namespace {NAMESPACE} --reuse-values"

@@ -84,6 +84,12 @@ def test_a_panel_counts_each_event_once(tmp_path, title, constant):
 
 @pytest.mark.parametrize("outcome", ["would_deny", "denied"])
 def test_the_query_of_the_manual_counts_each_event_once_and_at_once(tmp_path, outcome):
+    """Like the dashboard, the query subtracts each step's value from the next, and counts a new or reset series in full.
+
+    tempo_admission_build_info keeps a failed scrape from counting as a restart. `up` would do that too, but Prometheus would then read a
+    week of samples for all of its targets. The negative offset includes the latest scrape. The query loads about 20,000 samples for each
+    series that exists for the whole week.
+    """
     query = re.search(r"(?s)```promql\n(.*?)```", sections("metrics.md")["Counting rare events"])[1]
     counters, = counter("refused_writes", tenant="shop", outcome=outcome)
     verify(tmp_path, [counting(query, counters), scenario("at once", HISTORIES["the first event"].series(counters), expect(query, 91, 1))])

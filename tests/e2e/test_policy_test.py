@@ -22,7 +22,7 @@ def drawn_values(rng, seed, namespaces):
             "annotations": {"example.com/desk": '{{ label "desk" }}'}}
     rule = {"name": "overrides", "limits": [{"path": RATE, "max": "8MB", "mode": rng.choice(["enforce", "enforce", "audit"])}]}
     return {"mode": "enforce", "failurePolicy": "Fail", "policyCheck": {"enabled": False}, "readConfigMaps": {"enabled": seed % 2 == 0},
-            "policy": {"preset": rng.choice(["default", "recommended"]), "exempt": {"users": ["restorer"]}, "services": [desk],
+            "policy": {"exempt": {"users": ["restorer"]}, "services": [desk],
                        "namespaceModes": [{"namespaces": [namespaces[0]], "mode": rng.choice(["audit", "warn"])}],
                        "tenants": [rule | dict(rng.sample(sorted(protections.items()), 2))]}}
 

@@ -7,7 +7,7 @@ import subprocess
 
 import pytest
 from harness.installation import NAME
-from harness.release import CHART, Release
+from harness.release import CHART, GUARDED, Release
 from harness.tools import REPOSITORY, tool
 
 TEMPO = REPOSITORY / "tests" / "charts" / "preflight"
@@ -15,7 +15,6 @@ POLICY = """\
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
 extends: default
-severity: {change/loses-traces: error}
 tenants:
 - {name: overrides, deleteProtection: true}
 """
@@ -24,12 +23,9 @@ TO_3 = "tempo=3.0.3"
 
 @pytest.fixture(scope="module")
 def webhook(cluster, folder):
-    values = "--set", "mode=enforce,readConfigMaps.enabled=true,policy.refuseLosses=true,policyCheck.enabled=false"
+    values = *GUARDED, "--set-literal", f"policy.inline={POLICY}"
     release = Release(cluster, folder / f"preflight-{secrets.token_hex(2)}", *values)
     release.start()
-    (release.folder / "policy.yaml").write_text(POLICY)
-    release.register(release.folder / "policy.yaml")  # the preset's webhooks send no deletions
-    release.wait_until_called()
     yield release
     release.stop()
 

@@ -13,8 +13,8 @@ from harness.tools import tool
 from support.sequences.releases import START, config_of, runtime_of
 
 CONTACT = "write to #spans"
-RULES = [{"name": "overrides", "reason": CONTACT, "limits": [{"path": "ingestion.rate_limit_bytes", "max": "6MB"}]}]
-WITHIN, ABOVE = "rate_limit_bytes: 5000000", "rate_limit_bytes: 7000000"
+RULES = [{"name": "overrides", "reason": CONTACT, "limits": [{"path": "ingestion.rate_limit_bytes", "max": "40MB"}]}]
+WITHIN, ABOVE = "rate_limit_bytes: 5000000", "rate_limit_bytes: 50000000"
 
 
 @pytest.fixture(scope="module")
@@ -45,7 +45,7 @@ def test_each_verb_of_kubectl_shows_a_refusal_once(tempo):
     refusals += [refusal_by_kubectl(tempo, verb, "-f", "-", stdin=too_fast) for verb in ("replace", "apply")]
     refusals.append(refusal_by_kubectl(tempo, "edit", "configmap", "pier-runtime"))
     for text in refusals:
-        assert (text.count("is 7MB, but the policy allows at most 6MB"), text.count(CONTACT)) == (1, 1), text
+        assert (text.count("is 50MB, but the policy allows at most 40MB"), text.count(CONTACT)) == (1, 1), text
 
     typo = json.dumps(config_of(replace(START, typo="config")))
     assert refusal_by_kubectl(tempo, "replace", "-f", "-", stdin=typo).count("[config/unknown-field]") == 1

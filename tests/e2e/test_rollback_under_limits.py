@@ -10,7 +10,7 @@ from support.sequences.releases import START, objects_of
 
 CAP = [{"name": "overrides", "limits": [{"path": "ingestion.rate_limit_bytes", "max": "4MB"},
                                         {"path": "ingestion.burst_size_bytes", "max": "4MB"}]}]
-POLICY = ("--set-json", f"policy.tenants={json.dumps(CAP)}", "--set-json", 'policy.severity={"configmap/defaults-above-limit": "error"}')
+POLICY = ("--set-json", f"policy.tenants={json.dumps(CAP)}")
 EDITS = {"rate_limit_bytes: 5000000": "rate_limit_bytes: 4000000", "defaults: {}": "defaults: {ingestion: {rate_limit_bytes: 4000000}}",
          "grafana/tempo:": "grafanna/tempo:"}
 

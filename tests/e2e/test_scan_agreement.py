@@ -27,7 +27,7 @@ LIMITS = "limits: [{path: ingestion.rate_limit_bytes, max: 5000000}]"
 POLICIES = {
     "default": HEAD,
     "updates-only": HEAD + f"tenants: [{{name: overrides, operations: [UPDATE], {LIMITS}}}]\n",
-    "no-ratchet": HEAD + f"configs: [{{name: config, mode: enforce}}]\ntenants: [{{name: overrides, ratchet: false, {LIMITS}}}]\n",
+    "no-ratchet": HEAD + f"tenants: [{{name: overrides, ratchet: false, {LIMITS}}}]\n",
     "pinned": HEAD + "tenants:\n- {name: overrides, tempoVersion: '2.10'}\n"
     "- {name: new, operations: [CREATE], key: limits.yaml, format: overrides, selector: {}}\n",
 }
@@ -37,7 +37,9 @@ VERSIONS = [None, "2.8.2", "2.10.8", "3.0.3"]
 SINCE_2_10 = GOOD_OVERRIDES + "    metrics_generator: {max_active_entities: 5000}\n"
 FLAT = "overrides:\n  team-a: {ingestion_rate_limit_bytes: 1000000, ingestion_burst_size_bytes: 2000000}\n"
 TEXTS = [GOOD_OVERRIDES, SINCE_2_10, SINCE_2_10, FLAT, BAD_OVERRIDES, GOOD_OVERRIDES.replace("000000", "0000000")]
-CONFIG = "storage: {trace: {backend: local, local: {path: /var/tempo}}}\noverrides: {per_tenant_override_config: /conf/%s}\n"
+CONFIG = "storage: {trace: {backend: local, local: {path: /var/tempo}}}\noverrides: {per_tenant_override_config: /conf/%s, %s}\n"
+# Without this, Tempo's built-in rate is above the cap of LIMITS.
+CAPPED_DEFAULTS = "defaults: {ingestion: {rate_limit_bytes: 4000000}}"
 NAMESPACES = {"matchExpressions": [{"key": "apart", "operator": "DoesNotExist"}]}
 ROUNDS = itertools.count()
 
@@ -50,8 +52,8 @@ def deployment(namespace, name, version):
         mounting({"conf": name}))
 
 
-def store(cluster, namespace, name, labels, key, text, image):
-    objects = [{**tenants(namespace, "", name, labels), "data": {"tempo.yaml": CONFIG % key, key: text}}]
+def store(cluster, namespace, name, labels, key, text, image, defaults=CAPPED_DEFAULTS):
+    objects = [{**tenants(namespace, "", name, labels), "data": {"tempo.yaml": CONFIG % (key, defaults), key: text}}]
     for obj in objects + ([deployment(namespace, name, image)] if image else []):
         answer = cluster.api.create(obj)
         assert answer.ok, answer.message
@@ -68,7 +70,8 @@ def stored(cluster):
         version = pick(VERSIONS)
         labels = {**pick(LABELS), **({"app.kubernetes.io/version": version} if version else {})}
         objects.append(store(cluster, pick([inside] * 6 + [outside]), f"{pick(['tempo', 'limits'])}-{number}", labels,
-                             pick(["overrides.yaml"] * 6 + ["limits.yaml"]), pick(TEXTS), pick(VERSIONS + ["2.10.8"])))
+                             pick(["overrides.yaml"] * 6 + ["limits.yaml"]), pick(TEXTS), pick(VERSIONS + ["2.10.8"]),
+                             CAPPED_DEFAULTS if number % 4 else ""))
     return objects
 
 
@@ -134,7 +137,7 @@ def test_the_webhook_does_what_the_scan_says(cluster, stored, installation, poli
 
 def test_the_command_of_the_hint_guards_the_file(cluster, stored, installation):
     flags, plain = enforce(installation, stored[0].namespace, POLICIES["default"]), stored[0]
-    hint, = (found["hint"] for found in results_of(flags, stored)["plain"]["findings"] if found["code"] == "scan/unguarded")
+    hint, = {found["hint"] for found in results_of(flags, stored)["plain"]["findings"] if found["code"] == "scan/unguarded"}
     assert edit(cluster, plain, BAD_OVERRIDES).ok
     cluster.kubectl(*shlex.split(hint.splitlines()[-1])[1:])
     assert not edit(cluster, plain, BAD_OVERRIDES).ok

@@ -13,10 +13,13 @@ from harness.scanner import access_flags, scan
 PAGE = sections("scan.md")
 SCAN, CLEAN_UP = shell_blocks(PAGE["In a pod"])
 CREATE_POD = SCAN[:SCAN.index(f"kubectl -n {NAMESPACE} wait ")]  # Only a kubelet could answer the rest.
+WAIT = SCAN[len(CREATE_POD):SCAN.index(f"kubectl -n {NAMESPACE} logs ")]
 DRY_RUN, = shell_blocks(PAGE["Test the webhook with kubectl"])
 POD = "scan-by-hand"
 POD_SETTINGS = {"imagePullSecrets": [{"name": "registry"}], "nodeSelector": {"kubernetes.io/arch": "arm64"},
                 "tolerations": [{"key": "platform", "operator": "Exists"}]}
+AFFINITY = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {
+    "nodeSelectorTerms": [{"matchExpressions": [{"key": "platform", "operator": "Exists"}]}]}}}
 
 
 @pytest.fixture
@@ -83,6 +86,40 @@ def test_the_pod_has_the_image_and_the_settings_of_the_release(cluster, reader):
     pod, of_webhook = stored_pod(cluster), cluster.api.get("Deployment", NAMESPACE, NAME).body["spec"]["template"]["spec"]
     assert [pod["containers"][0][key] == of_webhook["containers"][0][key] for key in ("image", "resources")] == [True, True]
     assert (pod["imagePullSecrets"], pod["nodeSelector"], pod["tolerations"][:1]) == tuple(POD_SETTINGS.values())
+
+
+def test_the_pod_has_the_node_affinity_of_the_webhook(cluster, reader):
+    assert cluster.api.merge("Deployment", NAMESPACE, NAME, {"spec": {"template": {"spec": {"affinity": AFFINITY}}}}).ok
+    reader.type(CREATE_POD)
+    assert stored_pod(cluster)["affinity"] == AFFINITY
+
+
+def test_the_pod_opts_out_of_service_meshes_as_the_webhook_does(cluster, reader):
+    """It must get none of the webhook's other labels, or the webhook's Service would select it."""
+    reader.type(CREATE_POD)
+    pod = json.loads(cluster.kubectl("get", "pod", POD, "--namespace", NAMESPACE, "--output=json").stdout)["metadata"]
+    of_webhook = cluster.api.get("Deployment", NAMESPACE, NAME).body["spec"]["template"]["metadata"]
+    for kind in ("labels", "annotations"):
+        opt_outs = {key: value for key, value in of_webhook[kind].items() if re.search("istio|linkerd", key)}
+        assert opt_outs and pod.get(kind) == opt_outs
+
+
+def test_the_wait_ends_with_the_scan_and_not_with_a_sidecar(cluster, reader):
+    """The kubelet sorts the statuses by name, so a mesh's proxy comes before the scan."""
+    def set_states(proxy, scanner):
+        statuses = [{"name": name, "image": name, "imageID": "", "ready": False, "restartCount": 0, "state": state}
+                    for name, state in (("istio-proxy", proxy), ("scan", scanner))]
+        cluster.kubectl("patch", "pod", POD, "--namespace", NAMESPACE, "--subresource=status", "--type=merge",
+                        "--patch", json.dumps({"status": {"containerStatuses": statuses}}))
+
+    running, ended = {"running": {}}, {"terminated": {"exitCode": 0}}
+    wait = WAIT.replace("--timeout=10m", "--timeout=3s")
+    reader.type(CREATE_POD)
+    assert "timed out" in reader.type(wait, exit_codes=(1,))  # A pod that has not started has no statuses.
+    set_states(running, running)
+    assert "timed out" in reader.type(wait, exit_codes=(1,))
+    set_states(running, ended)
+    assert "condition met" in reader.type(wait)
 
 
 def test_the_account_is_the_one_for_docker():

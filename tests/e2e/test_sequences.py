@@ -1,4 +1,4 @@
-"""Series of upgrades and rollbacks under the preset `recommended`, with a real API server and Helm."""
+"""Series of upgrades and rollbacks under the default policy, with a real API server and Helm."""
 
 import secrets
 from concurrent.futures import ThreadPoolExecutor

@@ -88,7 +88,7 @@ def test_a_tenant_inherits_what_it_does_not_set_and_the_program_agrees(tmp_path,
     layers, blocks = RENDERINGS[case]
     flags = values_flags(tmp_path, layers)
     shown = [f"--show-only=templates/{name}.yaml" for name in ("configmap", "limits")]
-    rendered = command(tool(helm), "template", "tenants", CHART, *flags, *shown).stdout
+    rendered = command(tool(helm), "template", "tenants", CHART, "--set=networkPolicy.enabled=false", *flags, *shown).stdout
     declaration, limits = (each["data"] for each in yaml.safe_load_all(rendered) if each)
     assert "limits" not in declaration["tenants.yaml"]
     # As JSON, 15000000 and 1.5e+07 differ, and so do 0 and false.
@@ -108,7 +108,7 @@ def test_a_tenant_inherits_what_it_does_not_set_and_the_program_agrees(tmp_path,
 )
 def test_what_helm_refuses_is_an_error_for_check(tmp_path, text):
     flags = values_flags(tmp_path, ["tenantsByName: {shop: {}}", text])
-    helm = command(tool("helm"), "template", "tenants", CHART, *flags)
+    helm = command(tool("helm"), "template", "tenants", CHART, "--set=networkPolicy.enabled=false", *flags)
     assert (helm.returncode, command(binary(), "check", *flags).returncode) == (1, 1)
 
 
@@ -135,7 +135,8 @@ spec:
 
 
 def test_of_two_mounted_files_tempo_reads_the_one_that_its_config_names():
-    rendered = command(tool("helm"), "template", "tenants", CHART, "--values", "-", text=COMMON + "tenantsByName: {shop: {}}").stdout
+    rendered = command(tool("helm"), "template", "tenants", CHART, "--set=networkPolicy.enabled=false", "--values", "-",
+                       text=COMMON + "tenantsByName: {shop: {}}").stdout
     limits = limits_in("-", text=f"{rendered}---\n{TEMPO_OBJECTS}")
     assert (sorted(limits), limits["shop"]["ingestion.rate_limit_bytes"]) == (["*", "shop"], (15000000, "tenant"))
 
@@ -153,14 +154,15 @@ def has_login(tenants, token):
 @pytest.fixture
 def teams(cluster, folder, install):
     """The webhook refuses losses. `shop` has a longer retention than all others."""
-    policy = DEFAULT_POLICY + "severity: {change/loses-traces: error}\n"
-    webhook = install("enforce", policy=policy, replicas=1)
+    webhook = install("enforce", policy=DEFAULT_POLICY, replicas=1)
     common = {"ingestion": RATES, "compaction": {"block_retention": "48h"}}
     limits = {"configMap": "tenant-limits", "common": common, "otherTenants": {"*": {}}}
     tenants = Tenants(cluster, folder, limits=limits, tenantsByName={"other": {}})
     assert tenants.upgrade()[0].returncode == 0
-    tenants.values["tenantsByName"]["shop"] = {"limits": {"compaction": {"block_retention": "720h"}}}
-    assert tenants.upgrade()[0].returncode == 0
+    # After a single step, removing `shop` would only revert the last change, which needs no confirmation.
+    for retention in ("480h", "720h"):
+        tenants.values["tenantsByName"]["shop"] = {"limits": {"compaction": {"block_retention": retention}}}
+        assert tenants.upgrade()[0].returncode == 0
     return tenants, webhook
 
 

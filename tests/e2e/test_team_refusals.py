@@ -1,4 +1,4 @@
-"""A refused upgrade of tempo-tenants under the preset `recommended` never blocks a revocation."""
+"""A refused upgrade of tempo-tenants under the default policy never blocks a revocation."""
 
 import os
 import re

@@ -12,7 +12,15 @@ HELMS = ["helm", "helm4"]
 
 
 @pytest.fixture(scope="module")
-def webhook(cluster, folder):
+def broken_tempo(cluster, tmp_path_factory):
+    """Its tempo.yaml was stored before the webhook was installed."""
+    tempo = Tempo(cluster, tmp_path_factory.mktemp("broken"))
+    passes(tempo.apply(TEMPO_2 | {"config": "no_such_block: {}"}))
+    return tempo
+
+
+@pytest.fixture(scope="module")
+def webhook(cluster, folder, broken_tempo):
     release = Release(cluster, folder / f"workloads-{secrets.token_hex(2)}", *READING_WEBHOOK)
     release.start()
     yield release
@@ -62,13 +70,11 @@ def test_an_upgrade_of_the_image_alone_is_refused_without_a_quote(tempo):
     assert tempo.tags() == {OLD}
 
 
-def test_a_tempo_that_would_not_start_can_be_scaled_restarted_and_deleted(tempo):
-    passes(tempo.apply(TEMPO_2))
-    assert "no_such_block" in passes(tempo.apply(TEMPO_2 | {"config": "no_such_block: {}"}))  # a bad tempo.yaml only warns
+def test_a_tempo_that_would_not_start_can_be_scaled_and_deleted_but_not_restarted(webhook, broken_tempo):
+    assert REFUSED in fails(broken_tempo.kubectl("rollout", "restart", WORKLOADS, check=False))
     for command in (["patch", "deployment/tempo-querier", "--patch", '{"spec": {"replicas": 3}}'],
-                    ["scale", "statefulset/tempo-query-frontend", "--replicas=0"], ["rollout", "restart", WORKLOADS],
-                    ["delete", WORKLOADS, "--all"]):
-        assert passes(tempo.kubectl(*command)) == ""
+                    ["scale", "statefulset/tempo-query-frontend", "--replicas=0"], ["delete", WORKLOADS, "--all"]):
+        assert passes(broken_tempo.kubectl(*command)) == ""
 
 
 def test_kubectl_apply_passes_with_the_configmaps_first_and_at_the_second_attempt_otherwise(tempo):

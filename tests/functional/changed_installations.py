@@ -12,7 +12,7 @@ from repositories import Tree, an_object, config_map, flux, text, write
 from reviews import review
 
 LOSS, NOT_KNOWN = "change/loses-traces", "change/not-known"
-REFUSE_LOSSES = f"extends: default\nseverity: {{{LOSS}: error}}\n"
+DEFAULT = "extends: default\n"
 TAGS = {"2.10": "2.10.8", "3.0": "3.0.3"}
 CHARTS = {"2.10": "2.26.2", "3.0": "3.3.0"}
 DELETERS = {"2.10": "compactor", "3.0": "backend_worker"}

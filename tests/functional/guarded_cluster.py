@@ -60,14 +60,15 @@ def apply_patch(response, one):
 
 
 class GuardedCluster:
-    def __init__(self, certs, folder, rules=RECOMMENDED, flags=(), suppressions=(), timeout_seconds=10):
+    def __init__(self, certs, folder, rules=RECOMMENDED, flags=(), suppressions=(), timeout_seconds=10, reads_config_maps=True):
         self.timeout_seconds = timeout_seconds
         self.rules, self.policy_file = rules, folder / "policy.yaml"
         self.seconds = itertools.count()
         self.write_policy(suppressions)
         self.api = FakeApiServer(certs, folder, handler=Getter).__enter__()
         self.stored = self.api.objects
-        self.server = Serve(certs, folder / "serve.log", "--policy", self.policy_file, "--read-configmaps", *self.api.flags, *flags)
+        reading = ["--read-configmaps", *self.api.flags] if reads_config_maps else []
+        self.server = Serve(certs, folder / "serve.log", "--policy", self.policy_file, *reading, *flags)
         self.connection = self.server.connect(2 * timeout_seconds)
 
     def __enter__(self):

@@ -1,6 +1,6 @@
 """What the program and the charts offer to other programs, as one line for each thing.
 
-record_release.py adds the lines of a release to released/interface.txt.
+record_release.py writes the lines of the last release to released/interface.txt.
 """
 
 import json
@@ -37,6 +37,7 @@ OWN_POLICY = """
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
 extends: default
+configs: [{name: config, secrets: false}]
 tenants:
 - name: overrides
   limits:
@@ -109,10 +110,10 @@ def reports():
 
 
 def comparisons(folder):
-    """A shorter retention, as `tenants` and `check` report it."""
+    """A shorter retention and an ignored key, as `tenants` and `check` report it."""
     changed = shutil.copytree(ROOT / "examples/fixed", folder / "changed")
     values = changed / "values.yaml"
-    values.write_text(re.sub(r"block_retention: \S+", "block_retention: 24h", values.read_text()))
+    values.write_text(re.sub(r"block_retention: \S+", "block_retention: 24h", values.read_text()) + "colour: red\n")
     yield from json_fields("json tenants ", json.loads(printed("tenants", "--format=json", changed)))
     for command in ("tenants", "check"):
         done = run(command, "--format=json", "--base", ROOT / "examples/fixed", ".", cwd=changed)
@@ -143,8 +144,8 @@ def ingester(labels):
     return {"kind": "StatefulSet", "metadata": {"name": "ingester", "labels": labels}, "spec": {"template": {"spec": pod}}}
 
 
-def served(folder):
-    with Serve(make_certificates(folder / "certs"), folder / "log", "--drain-delay=0s") as server:
+def served(folder, certs, mode):
+    with Serve(certs, folder / f"{mode}.log", "--drain-delay=0s", f"--mode={mode}") as server:
         for phase in ("mutate", "validate"):
             if all(server.post(phase, review.read_bytes()).status == 200 for review in GOLDEN):
                 yield f"route POST /{phase}"
@@ -214,8 +215,9 @@ def offered():
     codes = re.findall(r"(?m)^([a-z]+/[a-z0-9-]+):", printed("check", "--explain", "all"))
     with tempfile.TemporaryDirectory() as temporary:
         folder = Path(temporary)
+        certs = make_certificates(folder / "certs")
         return {*command_line(), *keys, *(f"finding {code}" for code in codes), *reports(), *comparisons(folder),
-                *served(folder), *scanned(folder), *provisioned(folder)}
+                *served(folder, certs, "enforce"), *served(folder, certs, "audit"), *scanned(folder), *provisioned(folder)}
 
 
 def listed():

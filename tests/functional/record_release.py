@@ -1,4 +1,4 @@
-"""Adds what this checkout and its program offer to the folder `released`. It removes nothing of another version.
+"""Records this release in the folder `released`. Its interface replaces that of the last release, and its files are added to the others.
 
 Usage: PYTHONPATH=tests .venv/bin/python tests/functional/record_release.py
 """
@@ -32,7 +32,7 @@ KINDS = {
 
 def main() -> None:
     version = re.findall(r"\d+\.\d+\.\d+", interface.printed("version"))[0]
-    interface.LIST.write_text("".join(f"{line}\n" for line in sorted(interface.listed() | interface.offered())))
+    interface.LIST.write_text("".join(f"{line}\n" for line in sorted(interface.offered())))
     for name, kinds in KINDS.items():
         record = interface.LIST.with_name(name)
         files = [file for file in lines(record) if file.get("version") != version]

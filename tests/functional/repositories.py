@@ -142,7 +142,7 @@ class Report:
     def __init__(self, root: Path, files: Tree, *arguments: str) -> None:
         done = run(root, files, "--format", "json", "--fail-on", "not-judged", *(arguments or ["."]))
         whole = json.loads(done.stdout)
-        self.code, self.stderr = done.returncode, done.stderr
+        self.code, self.stderr, self.failures = done.returncode, done.stderr, whole["failures"]
         self.results, self.installations, self.gaps = whole["results"], whole["installations"], whole["notJudged"]
         self.findings = [found for result in self.results for found in result["findings"]]
         self.errors, self.warnings = (

@@ -9,8 +9,8 @@ from harness.installation import CONFIGURATIONS, NAME
 
 pytestmark = pytest.mark.parametrize("cluster", ["helm4"], indirect=True)
 
-ENFORCE = ("--set", "mode=enforce", "--set", "failurePolicy=Fail")
-TO_AUDIT = ("--reuse-values", "--set", "mode=audit", "--set", "failurePolicy=Ignore")
+ENFORCE = ("--set", "mode=enforce")
+TO_AUDIT = ("--reuse-values", "--set", "mode=audit")
 ADDED = [{"key": "control-plane", "operator": "NotIn", "values": ["true"]},
          {"key": "kubernetes.azure.com/managedby", "operator": "NotIn", "values": ["aks"]}]
 
@@ -31,6 +31,7 @@ def failure_policies(cluster):
 
 def test_the_way_back_to_audit_is_open(cluster, release):
     release.upgrade("--install", *ENFORCE)
+    assert "Fail" in failure_policies(cluster)
     act_as_enforcer(cluster)
     release.upgrade(*TO_AUDIT)
     assert failure_policies(cluster) == {"Ignore"}

@@ -101,7 +101,6 @@ def test_the_files_install_a_webhook_that_enforces_their_policy(folder, request,
 
 
 @pytest.mark.parametrize("file", sorted(FILES.iterdir()), ids=lambda file: file.name)
-def test_the_page_links_each_file_and_shows_the_values_whole(file):
+def test_the_page_links_each_file(file):
     page = (DOCUMENTS / "production.md").read_text()
     assert f"](production/{file.name})" in page
-    assert file.name != "values.yaml" or f"```yaml\n{file.read_text()}```" in page

@@ -7,7 +7,7 @@ from harness.load import Load
 from harness.processes import wait_until
 from harness.sources import by_hand, by_openshift, patches_and_refuses
 
-ENFORCE = ("--set", "mode=enforce", "--set", "failurePolicy=Fail")
+ENFORCE = ("--set", "mode=enforce")
 
 
 def by_helm(release):

@@ -46,11 +46,11 @@ def test_uninstalling_as_the_page_says_leaves_nothing(whole_cluster, folder, req
         before = cluster.everything()
         reader.type(f"helm install {NAME} charts/tempo-admission --namespace {NAMESPACE} --create-namespace "
                     "--values charts/tempo-admission/recommended-values.yaml "
-                    "--set mode=enforce,failurePolicy=Fail,certificates.source=cert-manager,policyCheck.enabled=false "
+                    "--set mode=enforce,certificates.source=cert-manager,policyCheck.enabled=false "
                     f"--set scan.enabled=true,scan.reports=true --set-json 'policy.services={json.dumps([RULE])}' --wait")
         installation.run_pods()
         use(cluster, installation, namespace)
-        uninstall, *clean_up, delete_namespace = shell_blocks((DOCUMENTS / "recipes/remove-what-is-left.md").read_text())
+        uninstall, *clean_up, delete_namespace = shell_blocks((DOCUMENTS / "uninstall.md").read_text())
         assert uninstall.splitlines() == [TURN_OFF, HELM_UNINSTALL]
         reader.type(uninstall)
         for _ in range(2):  # The second time, there is nothing to remove.

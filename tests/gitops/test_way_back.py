@@ -13,11 +13,10 @@ from harness.objects import GOOD_OVERRIDES, tenants
 from harness.processes import wait_until
 from harness.release import CHART
 from harness.scanner import access_flags, scan
-from harness.tools import CACHE, DOCUMENTS, REPOSITORY, tool
+from harness.tools import CACHE, DOCUMENTS, tool
 
-EARLIER = "a05ec20c"
 RECOMMENDED = yaml.safe_load((CHART / "recommended-values.yaml").read_text())
-AUDIT, ENFORCE = {"mode": "audit", "failurePolicy": "Ignore"}, {"mode": "enforce", "failurePolicy": "Fail"}
+AUDIT, ENFORCE = {"mode": "audit"}, {"mode": "enforce"}
 PROTECTED = {"tenants": [{"name": "overrides", "deleteProtection": True}]}
 TEAMS = {"tenants": [{"name": f"team-{number}", "names": [f"limits-{number}"], "key": "limits.yaml", "format": "overrides"}
                      for number in range(6)]}
@@ -32,16 +31,8 @@ def values_of(modes, policy):
                                   "policy": RECOMMENDED["policy"] | policy}
 
 
-@pytest.fixture(scope="module")
-def earlier_chart(folder):
-    archive = subprocess.check_output(["git", "archive", f"{EARLIER}:charts/{NAME}"], cwd=REPOSITORY)
-    (folder / EARLIER).mkdir()
-    subprocess.run(["tar", "-x"], input=archive, cwd=folder / EARLIER, check=True)
-    return folder / EARLIER
-
-
-def manifests(chart, namespace, values):
-    return subprocess.check_output([tool("helm"), "template", NAME, chart, "--namespace", namespace, *KUBERNETES, "--values=-",
+def manifests(namespace, values):
+    return subprocess.check_output([tool("helm"), "template", NAME, CHART, "--namespace", namespace, *KUBERNETES, "--values=-",
                                     "--api-versions=cert-manager.io/v1"], input=json.dumps(values), text=True)
 
 
@@ -52,7 +43,7 @@ def failure_policies(configurations):
 
 
 class Deployer:
-    """A tool that brings a chart with its values into a namespace of its own."""
+    """A tool that brings the chart with its values into a namespace of its own."""
 
     def __init__(self, cluster):
         self.cluster, self.namespace = cluster, cluster.create_namespace("back")
@@ -74,11 +65,11 @@ class Deployer:
 
         wait_until(lambda: all(map(owns_all, self.configurations())), "cainjector to own every webhook", timeout=30, interval=0.2)
 
-    def reach(self, modes, policy, chart=CHART):
+    def reach(self, modes, policy):
         """Deploys, and holds the cluster's webhooks to those of a first install."""
-        self.deploy(chart, values_of(modes, policy))
+        self.deploy(values_of(modes, policy))
         self.wait_for_the_injector()
-        wanted = [one for one in yaml.safe_load_all(manifests(chart, self.namespace, values_of(modes, policy)))
+        wanted = [one for one in yaml.safe_load_all(manifests(self.namespace, values_of(modes, policy)))
                   if one and one["kind"] in CONFIGURATIONS]
         assert failure_policies(self.configurations()) == failure_policies(wanted)
 
@@ -94,8 +85,8 @@ class Helm(Deployer):
     def helm(self, verb, *arguments):
         return self.cluster.helm(verb, NAME, *arguments, "--namespace", self.namespace, *self.flags)
 
-    def deploy(self, chart, values):
-        self.helm("upgrade", chart, "--install", *(f"--set-json={key}={json.dumps(value)}" for key, value in values.items()))
+    def deploy(self, values):
+        self.helm("upgrade", CHART, "--install", *(f"--set-json={key}={json.dumps(value)}" for key, value in values.items()))
 
 
 class FluxHelmRelease(Helm):
@@ -107,16 +98,16 @@ class FluxHelmRelease(Helm):
 class FluxKustomization(Deployer):
     """It applies what `helm template` prints, so the chart cannot see what is installed."""
 
-    def deploy(self, chart, values):
-        self.cluster.flux(manifests(chart, self.namespace, values))
+    def deploy(self, values):
+        self.cluster.flux(manifests(self.namespace, values))
 
 
 class ArgoCd(Deployer):
     """It syncs with the options of the manual's Application."""
 
-    def deploy(self, chart, values):
+    def deploy(self, values):
         shutil.rmtree(self.cluster.repository / NAME, ignore_errors=True)
-        shutil.copytree(chart, self.cluster.repository / NAME)
+        shutil.copytree(CHART, self.cluster.repository / NAME)
         source = {"path": NAME, "targetRevision": self.cluster.commit(), "helm": {"releaseName": NAME, "valuesObject": values}}
         options = yaml.safe_load((DOCUMENTS / "production" / "application.yaml").read_text())["spec"]["syncPolicy"]["syncOptions"]
         phase, message = self.cluster.sync_source(self.namespace, source, options)
@@ -154,8 +145,8 @@ HELM_3, HELM_4 = (Helm, "helm3"), (Helm, "helm4")
 
 
 @by(HELM_3, HELM_4, (FluxHelmRelease, "helm4"), (ArgoCd, "helm3"))
-def test_every_change_passes_after_the_injector_owns_the_webhooks_of_an_earlier_release(deployer, earlier_chart):
-    deployer.reach(ENFORCE, TEAMS, earlier_chart)
+def test_every_change_passes_after_the_injector_owns_the_webhooks(deployer):
+    deployer.reach(ENFORCE, TEAMS)
     deployer.reach(AUDIT, TEAMS)
     assert not deployer.closed()
     for modes, policy in CHANGES:
@@ -164,10 +155,11 @@ def test_every_change_passes_after_the_injector_owns_the_webhooks_of_an_earlier_
 
 
 @by(HELM_4)
-def test_an_upgrade_frees_a_release_whose_way_back_has_failed(deployer, earlier_chart):
-    deployer.reach(ENFORCE, {}, earlier_chart)
+def test_an_upgrade_frees_a_release_whose_way_back_has_failed(deployer):
+    deployer.reach(AUDIT, {})
+    deployer.reach(ENFORCE, PROTECTED)
     with pytest.raises(AssertionError, match="sideEffects: Required value"):
-        deployer.reach(AUDIT, {}, earlier_chart)
+        deployer.helm("rollback", "1")
     assert deployer.closed()
     deployer.reach(AUDIT, {})
     assert not deployer.closed()
@@ -213,9 +205,8 @@ def test_a_retired_webhook_misleads_no_scan_and_can_be_removed(deployer, folder)
 
 
 @by((FluxKustomization, "helm4"))
-def test_a_kustomization_goes_back_as_it_is_and_drops_a_webhook_by_force(deployer, earlier_chart):
-    deployer.reach(ENFORCE, PROTECTED, earlier_chart)
-    for modes in (AUDIT, ENFORCE, AUDIT):
+def test_a_kustomization_goes_back_as_it_is_and_drops_a_webhook_by_force(deployer):
+    for modes in (ENFORCE, AUDIT, ENFORCE, AUDIT):
         deployer.reach(modes, PROTECTED)
     assert not deployer.closed()
     with pytest.raises(AssertionError, match="sideEffects: Required value"):

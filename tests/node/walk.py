@@ -150,18 +150,18 @@ def check_scanner():
 
 
 def check_reload():
-    """The line `severity` is deleted, or the low cap would refuse each tempo.yaml of the later steps."""
+    """The new cap stays above Tempo's default rate, or it would refuse each tempo.yaml of the later steps."""
     upgrade, = commands_of("docs/operations.md", "Changing the policy")
     confirm, = commands_of("docs/operations.md", "Confirm that the policy is loaded")
     before = names("pods")
     started = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime())
-    typed(f"sed -i 's/max: 50MB/max: 1000/; /severity:/d' policy-values.yaml\n{upgrade}")
+    typed(f"sed -i 's/max: 50MB/max: 40MB/' policy-values.yaml\n{upgrade}")
 
     def pods_with_a_newer_line():
         return {pod for pod, logged in re.findall(r'(?m)^\[(\S+)\] .*"time":"([^"]+)"', tried(confirm)) if logged > started}
 
     wait_until(lambda: len(pods_with_a_newer_line()) == 2, "the page's command shows that both pods have loaded the policy")
-    assert "[tenants/" in tried(RAISE_RATE(16000000))
+    assert "at most 40MB" in tried(RAISE_RATE(45000000))
     assert names("pods") == before
 
 
@@ -180,7 +180,7 @@ def check_logs_beside_a_waiting_pod():
 
 
 def check_deleted_pods():
-    """With `failurePolicy: Fail`, the webhook must not stand in the way of its own pods. The cordon makes the outage last."""
+    """The webhook fails closed, but must not stand in the way of its own pods. The cordon makes the outage last."""
     typed("kubectl cordon node\nkubectl -n tempo-admission delete pods -l app.kubernetes.io/component=webhook\n")
     assert "failed calling webhook" in tried(RAISE_RATE(60000000))
     typed("kubectl uncordon node\n")
@@ -191,7 +191,7 @@ def check_deleted_pods():
 
 def go_back_to_audit_mode():
     """Each dry run may reach another pod, so it is sent several times."""
-    VALUES.write_text(re.sub(r"(?m)^(mode|failurePolicy): .*\n", "", VALUES.read_text()))
+    VALUES.write_text(re.sub(r"(?m)^mode: .*\n", "", VALUES.read_text()))
     typed(*commands_of("docs/install.md", "4. Enforce"))
     typed(RAISE_RATE(60000000) * 3)
     assert "mode=audit" in typed(*commands_of("docs/scan.md", "Test the webhook with kubectl"))

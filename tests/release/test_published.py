@@ -118,7 +118,8 @@ def test_the_schema_for_values_finds_the_same_typo(files):
 
 def test_the_image_that_both_charts_name_can_be_pulled_and_started(pull, registry, tmp_path):
     image = f"{registry}/example/tempo-admission:{VERSION}"
-    for chart, values in (("tempo-tenants", 'tenantsByName={"shop": {}}'), ("tempo-admission", 'certificates.source="openshift"')):
+    for chart, values in (("tempo-tenants", 'tenantsByName={"shop": {}},networkPolicy.enabled=true'),
+                          ("tempo-admission", 'certificates.source="openshift"')):
         assert images_in(run("helm", "template", pull(chart), "--kube-version=1.34", "--set-json", values)) == {image}
     buildah = ("buildah", "--storage-driver", "vfs", "--root", tmp_path / "storage", "--runroot", tmp_path / "run")
     root = run(*buildah, "mount", run(*buildah, "from", "--quiet", "--signature-policy", POLICY_OF_TRUST, image))

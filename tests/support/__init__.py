@@ -1,1 +1,1 @@
-"""What the tests in Python share. CONTRIBUTING.md says what each module is for."""
+"""What the tests in Python share."""

@@ -233,7 +233,8 @@ def mode_of_kind(policy, kind):
 def refuses_breach(policy, kind, limit_mode, rule, stored, written):
     """Whether a value that breaks a limit is refused. `stored` is None in a creation.
 
-    The differences between the kinds are those of "The same change in another kind of object" in docs/policy-modes.md.
+    A flag of a workload differs from the other kinds in two ways. A new workload only gets a warning, because a refusal would leave
+    an upgrade to Tempo 3 half applied. An update that keeps an existing violation passes even with `ratchet: false`.
     """
     if {limit_mode, mode_of_kind(policy, kind)} != {"enforce"}:
         return False

@@ -105,7 +105,8 @@ class Serve:
         self.tls.set_ecdh_curve("prime256v1")  # A system may prefer P-384, whose handshakes cost several times as much.
         self.process = subprocess.Popen(
             [BINARY, "serve", "--tls-cert", str(certs / "tls.crt"), "--tls-key", str(certs / "tls.key"),
-             "--listen", "127.0.0.1:0", "--health-listen", "127.0.0.1:0", "--workers", "2",
+             "--listen", "127.0.0.1:0", "--health-listen", "127.0.0.1:0",
+             *([] if "--workers" in arguments else ["--workers", "2"]),
              "--log-file", str(log_file), *map(str, arguments)],
             stdin=subprocess.DEVNULL, stderr=subprocess.PIPE, env=clean_environment(env))
         start = wait_until(lambda: self.exited() or self.lines("serving"), "the server serves")

@@ -34,7 +34,7 @@ class Policy:
 
     def validated(self) -> list[str]:
         done = run("policy", "validate", self.file)
-        assert done.returncode == 0, done.stdout + done.stderr
+        assert done.returncode == 0 and b": valid, " in done.stdout, done.stdout + done.stderr
         return [" ".join(line.split()) for line in done.stdout.decode().splitlines()]
 
     def warnings(self) -> list[str]:

@@ -14,6 +14,8 @@ CONFIGURATIONS = ["MutatingWebhookConfiguration", "ValidatingWebhookConfiguratio
 KUBERNETES = ["--kube-version", "1.34"]  # without one, a Helm that `go build` made believes in 1.20
 GIVEN = ["--set", "certificates.source=secret", "--set", "certificates.secret.name=given",
          "--set", "certificates.secret.caBundle=-----BEGIN CERTIFICATE-----"]
+# Only the chart splits the webhooks for workloads, so that one half can fail closed.
+AS_PRINTED = ["--set", "rolloutsFailClosed=false"]
 
 
 def template(*arguments, release=NAME, namespace=NAME):

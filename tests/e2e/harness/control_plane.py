@@ -57,8 +57,8 @@ class ControlPlane:
     def kubectl(self, *arguments, check=True, stdin=None):
         return self._command([tool("kubectl"), *arguments], check, stdin)
 
-    def helm(self, *arguments, check=True):
-        return self._command([tool("helm"), *arguments], check)
+    def helm(self, *arguments, check=True, program="helm"):
+        return self._command([tool(program), *arguments], check)
 
     def create_namespace(self, prefix, labels=None):
         name = f"{prefix}-{secrets.token_hex(3)}"

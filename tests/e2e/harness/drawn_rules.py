@@ -25,7 +25,7 @@ ADDED = {
     "services": {"operations": [["CREATE"], ["UPDATE"]], "exact": [True], "required": [True]},
     "tenants": {"deleteProtection": [True], "allowedChangers": [["admin"]], "changes": [{"removalAnnotation": "example.com/remove"}],
                 "operations": [["CREATE", "UPDATE"], ["UPDATE", "DELETE"], ["CREATE"]]},
-    "configs": {"secrets": [True]}}
+    "configs": {"secrets": [True, False]}}
 FILES = {
     "services": [{"annotations": {"example.com/team": "a"}}],
     "tenants": [{"format": "overrides", "key": "overrides.yaml"}, {"format": "overrides", "keys": ["limits.yaml", "key-7"]},

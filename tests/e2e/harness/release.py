@@ -10,9 +10,9 @@ from harness.tools import REPOSITORY, make_certs
 
 CHART = REPOSITORY / "charts" / "tempo-admission"
 INSTALLED = "secrets,configmaps,services,serviceaccounts,deployments,poddisruptionbudgets,networkpolicies"
+ENFORCING = ("--set", "image.registry=registry.example.com,mode=enforce")
 # Where the steps of docs/install.md end, without the Job that needs a kubelet.
-GUARDED = ("--set", "mode=enforce,failurePolicy=Fail,rolloutsFailClosed=true,policy.preset=recommended,readConfigMaps.enabled=true",
-           "--set", "policyCheck.enabled=false")
+GUARDED = ("--set", "mode=enforce", "--set", "policyCheck.enabled=false")
 
 
 class Release(Installation):

@@ -18,7 +18,7 @@ TEMPO_2 = {"version": OLD, "config": "ingester: {max_block_duration: 17m}", "ove
 TEMPO_3 = {"version": NEW, "config": "backend_worker: {compaction: {block_retention: 336h}}",
            "overrides": SCOPED}
 # The long times keep a busy machine from turning a refusal into a warning.
-READING_WEBHOOK = ("--set", "mode=enforce,readConfigMaps.enabled=true,timeoutSeconds=30")
+READING_WEBHOOK = ("--set", "mode=enforce,timeoutSeconds=30")
 
 
 class Tempo:

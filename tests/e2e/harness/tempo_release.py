@@ -1,5 +1,6 @@
 """The small release of support.sequences, deployed by Helm into a namespace of its own."""
 
+import copy
 import json
 import subprocess
 
@@ -22,7 +23,10 @@ class Tempo:
                               text=True, capture_output=True, timeout=120, check=False)
 
     def deploy(self, values, *flags):
-        (self.chart / "templates" / "all.yaml").write_text(yaml.safe_dump_all(objects_of(values)))
+        return self.deploy_objects(objects_of(values), *flags)
+
+    def deploy_objects(self, objects, *flags):
+        (self.chart / "templates" / "all.yaml").write_text(yaml.safe_dump_all(objects))
         return self.helm("upgrade", "--install", "pier", self.chart, *flags)
 
     def keeps(self):
@@ -32,6 +36,15 @@ class Tempo:
         pods = oracle.restarted(stored)
         assert pods.keys() == {name for name, one in stored.items() if one["kind"] == "Deployment"}
         return oracle.kept_by(pods.values(), stored)
+
+
+def with_config_in_secret(objects):
+    """Moves tempo.yaml to a Secret, as `configStorageType: Secret` does."""
+    runtime, config, *workloads = copy.deepcopy(objects)
+    for workload in workloads:
+        workload["spec"]["template"]["spec"]["volumes"][0] = {"name": "conf", "secret": {"secretName": config["metadata"]["name"]}}
+    config["stringData"] = config.pop("data")
+    return [runtime, config | {"kind": "Secret"}, *workloads]
 
 
 def generations(tempo):

@@ -423,7 +423,8 @@ def test_a_line_that_may_hold_a_credential_is_not_shown(tmp_path):
     file.write_text("overrides:\n  team-a:\n    ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}\n"
                     "    metrics_generator:\n      remote_write_headers: {Authorization: Bearer hunter2hunter2}\n")
     done = run("check", "--overrides", file)
-    assert b"hunter2hunter2" not in done.stdout
+    assert b"at team-a.metrics_generator.remote_write_headers.Authorization" in done.stdout
+    assert b"hunter2hunter2" not in done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("output", ["text", "json"])
@@ -523,7 +524,7 @@ spec:
 
 
 @pytest.mark.parametrize(("arguments", "flags", "codes"), [
-    (None, [], {"config/wrong-type", "config/endpoint"}),
+    (None, [], {"config/wrong-type", "config/endpoint", "overrides/wrong-type"}),
     ("-target=live-store", [], {"config/wrong-type", "overrides/wrong-type"}),
     ("-config.expand-env=true", [], {"config/endpoint"}),
     ("-config.expand-env=true, -target, live-store", [], set()),
@@ -556,7 +557,8 @@ def test_config_does_not_print_the_line_of_a_secret(tmp_path):
     file = tmp_path / "tempo.yaml"
     file.write_text("storage: {trace: {s3: {secret_key: [hunter2hunter2]}}}\n")
     result = run("check", "--config", str(file))
-    assert b"hunter2" not in result.stdout
+    assert result.returncode == 1 and b"[config/wrong-type]" in result.stdout
+    assert b"hunter2" not in result.stdout + result.stderr
 
 
 def test_a_tempo_newer_than_known_is_not_denied_for_its_own_fields(tmp_path):

@@ -134,3 +134,18 @@ def test_a_finding_stays_old_when_only_its_wording_changes(check):
 @pytest.mark.parametrize(("before", "after", "new"), [(6000, 7000, 1), (6000, "0x1770", 0), ("fast", "slow", 1), ("fast", "'fast'", 0)])
 def test_another_wrong_value_is_a_new_finding(check, limited, before, after, new):
     assert counts(check(rates(a=before), rates(a=after), *limited)) == (new, new, 1 - new)
+
+
+@pytest.mark.parametrize("environments", [1, 2])
+def test_a_warning_that_the_change_makes_an_error_is_printed_only_as_the_error(check, environments):
+    def files(*entries):
+        values = "# tempo-admission/chart: tempo-distributed@2.26.2\nmultitenancyEnabled: true\nper_tenant_overrides:\n"
+        return {f"zone-{number}/values.yaml": values + "".join(f"  {entry}\n" for entry in entries) for number in range(environments)}
+
+    kept = f"dock: {{{RATES}}}"
+    done = check(files(kept), files(kept, "pier: {ingestion: {burst_size_bytes: 2000000}}"), ".", "--policy", "preset:recommended",
+                 "--format", "json")
+    report = json.loads(done.stdout)
+    severities = [finding["severity"] for result in report["results"] for finding in result["findings"]
+                  if finding["code"] == "overrides/no-rate-limit"]
+    assert done.returncode == 1 and severities == ["error"] * environments

@@ -21,9 +21,10 @@ def test_a_list_fails_for_each_of_its_words(tmp_path, flags, files, code):
     assert run(tmp_path, files, *flags, ".").returncode == code
 
 
-@pytest.mark.parametrize("files, words", [(WARNED, "error,not-judged"), (PARTIAL, "error,warning")])
-def test_a_list_does_not_fail_for_a_word_that_it_lacks(tmp_path, files, words):
-    assert run(tmp_path, files, "--fail-on", words, ".").returncode == 0
+@pytest.mark.parametrize("files, words, found", [(WARNED, "error,not-judged", "1 warning"), (PARTIAL, "error,warning", "1 not judged")])
+def test_a_list_does_not_fail_for_a_word_that_it_lacks(tmp_path, files, words, found):
+    done = run(tmp_path, files, "--fail-on", words, ".")
+    assert done.returncode == 0 and found in done.stdout
 
 
 def test_the_variable_takes_a_list(tmp_path):

@@ -69,6 +69,7 @@ def test_a_second_run_changes_nothing(file):
     path = file(SERVICE + "---\n" + TENANTS)
     run("check", "--fix", path)
     fixed, written = path.read_text(), path.stat().st_mtime_ns
+    assert ANNOTATIONS[1] in fixed and "ingestion_rate_limit_bytes" not in fixed
     assert run("check", "--fix", path).returncode == 0
     assert (path.read_text(), path.stat().st_mtime_ns) == (fixed, written)
 
@@ -116,7 +117,7 @@ def test_a_file_that_cannot_be_written_exits_2_and_is_named(file, tmp_path):
 
 
 def test_all_tenants_change_their_format_or_none(file):
-    tenants = "".join(f"  t{n}:\n    ingestion_rate_limit_bytes: 1\n    ingestion_burst_size_bytes: 1\n" for n in range(1200))
+    tenants = "".join(f"  t{n}:\n    ingestion_rate_limit_bytes: 1\n    ingestion_burst_size_bytes: 900\n" for n in range(1200))
     path = file("overrides:\n" + tenants)
     assert run("check", "--fix", "--tempo-version", "3.0", "--overrides", path).returncode == 0
     assert "ingestion_" not in path.read_text()
@@ -170,7 +171,7 @@ def test_the_summary_counts_the_errors_that_are_not_listed(file):
 def test_thousands_of_typos_are_fixed_without_a_version(file):
     text = many_tenants("    global: {max_bytes_per_trac: 1}\n", 4000)
     path = file(text)
-    assert run("check", "--fix", "--overrides", path).returncode == 0
+    assert run("check", "--fix", "--fail-on=error", "--overrides", path).returncode == 0
     assert path.read_text() == text.replace("trac:", "trace:")
 
 
@@ -221,8 +222,12 @@ def test_typos_are_fixed_behind_any_number_of_bad_moves():
 
 @pytest.mark.parametrize("order", [1, -1])
 def test_a_field_moves_into_a_section_that_was_misspelled(order):
-    sections = ["    compactio:\n      compaction_window: 1h\n", "    ingestion:\n      block_retention: 3d\n"]
-    assert fix_for_tempo_3(many_tenants("".join(sections[::order]), 1)).returncode == 0
+    sections = ["    compactio:\n      compaction_window: 1h\n",
+                "    ingestion:\n      block_retention: 3d\n      rate_limit_bytes: 900\n      burst_size_bytes: 900\n"]
+    done = fix_for_tempo_3(many_tenants("".join(sections[::order]), 1))
+    assert done.returncode == 0
+    assert yaml.safe_load(done.stdout)["overrides"]["t0"] == {"compaction": {"compaction_window": "1h", "block_retention": "3d"},
+                                                              "ingestion": {"rate_limit_bytes": 900, "burst_size_bytes": 900}}
 
 
 def test_a_bad_edit_does_not_stop_the_same_edit_in_other_objects():
@@ -265,6 +270,7 @@ def test_the_mode_of_a_file_is_kept(file):
     path = file(SERVICE)
     path.chmod(0o640)
     run("check", "--fix", path)
+    assert ANNOTATIONS[1] in path.read_text()
     assert stat.S_IMODE(path.stat().st_mode) == 0o640
     assert os.listdir(path.parent) == [path.name]
 
@@ -287,9 +293,12 @@ def test_packed_and_escaped_texts_are_named_and_left(file):
 
 
 def test_secrets_are_never_edited(file):
-    text = TENANTS.replace("kind: ConfigMap", "kind: Secret").replace("data:", "stringData:")
+    config_map = TENANTS[:TENANTS.index("  overrides.yaml")] + "  tempo.yaml: |\n    server: {http_listen_prt: 3200}\n"
+    assert "http_listen_port" in run("check", "--fix", "-", stdin=config_map).stdout.decode()
+    text = config_map.replace("kind: ConfigMap", "kind: Secret").replace("\ndata:", "\nstringData:")
     path = file(text)
-    run("check", "--fix", path)
+    done = run("check", "--fix", path)
+    assert done.returncode == 1 and b"[config/unknown-field]" in done.stdout
     assert path.read_text() == text
 
 
@@ -308,15 +317,16 @@ def test_a_file_with_the_checksum_of_sops_is_not_written(file, text, arguments):
     assert b"encrypted with SOPS" in done.stdout + done.stderr
 
 
-def test_annotation_values_from_files_are_not_written(file, tmp_path):
+def test_annotation_values_from_files_are_not_written(file, policy, tmp_path):
     values = tmp_path / "values"
     values.mkdir()
     (values / "arn").write_text("arn:secret")
-    policy = file("apiVersion: tempo-admission.io/v1\nservices:\n- name: a\n  selector: {}\n  annotations:\n"
-                  "  - {key: a/arn, fromFile: arn}\n", "policy.yaml")
+    rules = policy("mode: enforce\nservices: [{name: a, selector: {}, annotations: {a/arn: {fromFile: arn}}}]\n")
     path = file(SERVICE)
-    done = run("check", "--fix", "--policy", policy, "--values-dir", values, path)
-    assert b"arn:secret" not in path.read_bytes() + done.stdout + done.stderr
+    done = run("check", "--fix", "--policy", rules, "--values-dir", values, path)
+    assert done.returncode == 0 and b'+ a/arn: "<from file arn>"' in done.stdout and b"1 finding left to you" in done.stderr
+    assert path.read_text() == SERVICE
+    assert b"arn:secret" not in done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("source", recordings.SOURCES)
@@ -334,9 +344,10 @@ def test_rendered_charts_have_nothing_left_to_fix(file, source):
 
 def test_a_text_without_findings_is_the_same_byte_for_byte(tmp_path):
     path = tmp_path / "overrides.yaml"
-    text = b"\xef\xbb\xbfoverrides:\r\n  a:   {ingestion: {rate_limit_bytes: 1,burst_size_bytes: 1}} \r\n# end"
+    text = b"\xef\xbb\xbfoverrides:\r\n  a:   {ingestion: {rate_limit_bytes: 9000000,burst_size_bytes: 9000000}} \r\n# end"
     path.write_bytes(text)
-    assert run("check", "--fix", "--overrides", path).returncode == 0
+    done = run("check", "--fix", "--overrides", path)
+    assert done.returncode == 0 and b"1 file: 0 errors, 0 warnings" in done.stdout
     assert path.read_bytes() == text
 
 
@@ -344,7 +355,8 @@ def test_gzip_is_left(tmp_path):
     path = tmp_path / "overrides.yaml.gz"
     path.write_bytes(gzip.compress(b"overrides: {}"))
     before = path.read_bytes()
-    run("check", "--fix", "--overrides", path)
+    done = run("check", "--fix", "--overrides", path)
+    assert done.returncode == 1 and b"[yaml/control-character]" in done.stdout
     assert path.read_bytes() == before
 
 
@@ -519,7 +531,7 @@ def test_the_manifests_say_what_an_upgrade_starts_from(file):
 
 
 def test_the_only_processor_of_a_list_is_removed(file):
-    tenant = "overrides:\n  a:\n    ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}\n"
+    tenant = "overrides:\n  a:\n    ingestion: {rate_limit_bytes: 1, burst_size_bytes: 900}\n"
     path = file(tenant + "    metrics_generator:\n      processors:\n      - local-blocks  # TraceQL\n")
     assert run("check", "--fix", "--tempo-version", "3.0", "--overrides", path).returncode == 0
     assert path.read_text() == tenant + "    metrics_generator:\n      processors: []  # TraceQL\n"

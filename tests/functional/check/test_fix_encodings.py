@@ -13,16 +13,16 @@ ENCODINGS = {"utf-8": ("utf-8", b""), "utf-8-bom": ("utf-8", codecs.BOM_UTF8),
              "utf-16-le": ("utf-16-le", codecs.BOM_UTF16_LE), "utf-16-be": ("utf-16-be", codecs.BOM_UTF16_BE)}
 LINE_ENDS = {"lf": ["\n"], "crlf": ["\r\n"], "cr": ["\r"], "mixed": ["\n", "\r\n"]}
 WORDS = ["plain", "Größe", "租户", "🦀🦀", "\u0a0d\u0d0a"]  # the bytes of the last one look like line ends in UTF-16
-LIMITS = {"rate_limit_bytes": 30_000_000, "burst_size_bytes": 1}
+LIMITS = {"rate_limit_bytes": 30_000_000, "burst_size_bytes": 900}
 ANNOTATIONS = {"prometheus.io/path": "/metrics", "prometheus.io/port": "3200", "prometheus.io/scrape": "true"}
 
 
 # Each maker returns a text with errors, and the documents that the fixed text must have.
 def tenants(rng):
     blocks = [
-        "ingestion: {rate_limit_byte: 30000000, burst_size_bytes: 1}",
-        "ingestion:\n      rate_limit_bytes: 30MB\n      burst_size_bytes: 1",
-        "rate_limit_bytes: 30000000\n    ingestion:\n      burst_size_bytes: 1",
+        "ingestion: {rate_limit_byte: 30000000, burst_size_bytes: 900}",
+        "ingestion:\n      rate_limit_bytes: 30MB\n      burst_size_bytes: 900",
+        "rate_limit_bytes: 30000000\n    ingestion:\n      burst_size_bytes: 900",
     ]
     names = [f"t{n}" for n in range(rng.randint(1, 4))]
     text = "overrides:\n" + "".join(f"  # {rng.choice(WORDS)}\n  {name}:\n    {rng.choice(blocks)}\n" for name in names)
@@ -66,7 +66,7 @@ def manifests(rng):
 
 def values(rng):
     word = rng.choice(WORDS)
-    text = f"note: {word}\nper_tenant_overrides:\n  t: {{ingestion: {{rate_limit_byte: 30000000, burst_size_bytes: 1}}}}\n"
+    text = f"note: {word}\nper_tenant_overrides:\n  t: {{ingestion: {{rate_limit_byte: 30000000, burst_size_bytes: 900}}}}\n"
     return text, [{"note": word, "per_tenant_overrides": {"t": {"ingestion": LIMITS}}}]
 
 
@@ -116,5 +116,5 @@ def test_the_checksum_of_sops_is_seen_in_utf_16(tmp_path):
     path = tmp_path / "service.yaml"
     before = (service(random.Random(0))[0] + "sops: {mac: 'ENC[AES256_GCM,data:Zm9v,type:str]'}\n").encode("utf-16")
     path.write_bytes(before)
-    run("check", "--fix", path)
+    assert b"encrypted with SOPS" in run("check", "--fix", path).stderr
     assert path.read_bytes() == before

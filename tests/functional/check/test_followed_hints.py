@@ -5,7 +5,7 @@ import re
 import pytest
 import yaml
 from support.objects import config_map, named, service, tempo_version, with_args, with_spec, workload
-from support.program import check_json
+from support.program import check_json, run
 
 STORAGE = {"storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": "spans"}}}}
 VALUES = STORAGE | {"traces": {"otlp": {"grpc": {"enabled": True}}}, "ingest": {"kafka": {"address": "broker:9092"}}}
@@ -102,7 +102,8 @@ def test_the_hint_for_remote_write_shows_an_item():
 
 def test_a_service_of_ones_own_is_led_to_tempo():
     assert hints(config({}), workload(), service(with_spec(ports=[{"port": 3100}]))) == {
-        "config/closed-port": "target port 3200 in Service 'tempo'"}
+        "config/closed-port": "target port 3200 in Service 'tempo'",
+        "manifest/scrape-fails": 'set the annotation prometheus.io/port: "3200" on Service tempo'}
 
 
 def test_receivers_are_led_to_the_values_that_open_a_port():
@@ -137,3 +138,64 @@ def test_setting_the_field_ends_the_finding(code, settings, modifiers):
 def test_an_address_is_left_whole():
     generator = {"metrics_generator": {"storage": {"remote_write": ["http://mimir/push"]}}}
     assert "space" not in hints(config(generator))["config/wrong-type"]
+
+
+@pytest.mark.parametrize(("chart", "values", "key"), [
+    ("tempo@2.2.4", {}, "tempo"), ("tempo-distributed@3.3.0", VALUES, "structuredConfig")])
+def test_a_tcp_probe_takes_the_place_of_the_charts_http_probe(chart, values, key):
+    tls = {"cert_file": "/tls/a", "key_file": "/tls/b", "client_ca_file": "/tls/c", "client_auth_type": "RequireAnyClientCert"}
+    server = {"server": {"http_tls_config": tls}}
+    tempo = server if key == "tempo" else {key: server}
+    hint = hints_on_values(values | {"tempo": tempo}, chart)["config/closed-port"]
+    probe = {"tcpSocket": {"port": 3200}} | yaml.safe_load(re.search(r"httpGet: \w+", hint)[0])
+    probes = {"readinessProbe": probe, "livenessProbe": dict(probe)}
+    assert "config/closed-port" not in hints_on_values(values | {"tempo": tempo | probes}, chart)
+
+
+def test_assigned_partitions_turn_off_the_charts_number_of_partitions():
+    def hints_on(block_builder):
+        return hints_on_values(VALUES | {"tempo": {"structuredConfig": {"block_builder": block_builder}}})
+
+    assigned = {"assigned_partitions": {"builder-0": [0, 1]}}
+    assert hints_on(followed(hints_on(assigned)["config/partition-assignment"], assigned)) == {}
+
+
+@pytest.mark.parametrize(("text", "advice"), [
+    ("tenants: {dock: ENTRY}", "rename it to overrides:"), ("per_tenant_overrides: {dock: ENTRY}", "rename it to overrides:"),
+    ("{overrides: {pier: ENTRY}, teams: {dock: ENTRY}}", "move its tenants under overrides:"),
+    ("dock: ENTRY", "if it is a tenant, put it under overrides:")])
+def test_tenants_under_another_key_are_not_taken_for_one_tenant(text, advice):
+    file = text.replace("ENTRY", "{ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 2000000}}")
+    assert hints(config_map({"overrides.yaml": file}))["overrides/unknown-field"].startswith(advice)
+
+
+@pytest.mark.parametrize("field", ["grpc_server_max_recv_msg_size", "grpc_server_max_send_msg_size"])
+def test_a_misplaced_grpc_size_is_offered_the_main_server_first(field):
+    assert hints(config({"querier": {field: 8000000}}))["config/unknown-field"].startswith(f"move it to 'server.{field}'")
+
+
+@pytest.mark.parametrize("tag", ["2.9.0", "latest", "nightly"])
+@pytest.mark.parametrize("settings", [{}, {"server": {"http_listen_port": 3200}}])
+@pytest.mark.parametrize("spec", [{}, {"clusterIP": "None"}])
+def test_no_advice_names_a_closed_port(tmp_path, tag, settings, spec):
+    pods = workload(tempo_version(tag))
+    exposed = service(with_spec(ports=[{"name": "query", "port": 3100}], selector=pods["spec"]["template"]["metadata"]["labels"], **spec))
+    (tmp_path / "tempo.yaml").write_text(yaml.safe_dump_all([config(settings), pods, exposed]))
+    report = run("check", tmp_path).stdout.decode()
+    assert "config/closed-port" in report and re.findall(r"prometheus.io/port\W+(\d+)", report) == ["3200"]
+
+
+def test_an_old_version_is_not_asked_for_again():
+    hint = hints(config({}), workload(tempo_version("2.2.1")))["tempo/version-older"]
+    assert hint.startswith("upgrade Tempo") and "tempoVersion" not in hint
+
+
+@pytest.mark.parametrize(("steps", "limits", "blames_policy"), [(100_000, 400, True), (500, 1, False)])
+def test_a_spent_budget_blames_the_policy_only_if_the_file_was_read(tmp_path, steps, limits, blames_policy):
+    rule = {"name": "overrides",
+            "limits": [{"path": "ingestion.rate_limit_bytes", "max": "5MB", "tenants": [f"z{number}-*"]} for number in range(limits)]}
+    policy = tmp_path / "policy.yaml"
+    policy.write_text(yaml.safe_dump({"policy": {"textLimits": {"steps": steps}, "tenants": [rule]}}))
+    tenants = {f"t{number}": {"ingestion": {"rate_limit_bytes": 1000000, "burst_size_bytes": 2000000}} for number in range(100)}
+    hint = hints(config_map({"overrides.yaml": yaml.safe_dump({"overrides": tenants})}), flags=("--policy", policy))["yaml/too-costly"]
+    assert ("textLimits.steps" in hint, "block style" in hint) == (blames_policy, not blames_policy)

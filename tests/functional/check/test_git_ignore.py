@@ -8,7 +8,7 @@ import subprocess
 import pytest
 from support.program import run
 
-TYPO = "overrides:\n  a:\n    ingestion:\n      rate_limit_byte: 1\n      burst_size_bytes: 1\n"
+TYPO = "overrides:\n  a:\n    ingestion:\n      rate_limit_byte: 1\n      burst_size_bytes: 900\n"
 DIRECTORIES = ["/".join(names) for depth in range(4) for names in itertools.product(["a", "b c"], repeat=depth)]
 FILES = [os.path.join(directory, name) for directory in DIRECTORIES for name in ("x.yaml", "#y.yaml")]
 NAMES = ["a", "a", "b c", "b\\ c", "*", "**", "**", "x.yaml", "*.yaml", "?", "[a-b]*", "[!a]*", "\\#y.yaml", "#y.yaml", "a**", "A"]

@@ -94,9 +94,9 @@ def test_they_print_in_full_where_they_were_asked_for(tmp_path):
 
 
 @pytest.mark.parametrize(("form", "words"), [("text", "with an outage"), ("markdown", "**Outage in "), ("html", "<dd>No")])
-def test_a_report_leads_with_an_outage_and_keeps_its_exit_code(tmp_path, form, words):
+def test_a_report_leads_with_an_outage(tmp_path, form, words):
     broken, healthy = (run(tmp_path, files, ".", f"--format={form}") for files in (CASES["no rate"][0], installation()))
-    assert words in broken.stdout and words not in healthy.stdout and broken.returncode == 0
+    assert words in broken.stdout and words not in healthy.stdout and (broken.returncode, healthy.returncode) == (1, 0)
 
 
 def test_the_verdict_names_no_outage_in_a_file_that_tempo_does_not_load(tmp_path):

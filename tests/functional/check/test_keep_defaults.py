@@ -122,7 +122,7 @@ def tree(tmp_path):
 def test_lost_defaults_are_named_and_written(tree, form):
     tree.write(FORMS[form])
     (lost,) = tree.lost()
-    named = lost["message"].split(" have ")[1].split(";")[0].split(", ")
+    named = lost["message"].split(": ")[1].split(", ")
     assert sorted(named) == ["compaction.block_retention", "global.max_bytes_per_trace", "metrics_generator.processors"]
     assert "--fix --keep-defaults" in lost["hint"] and lost["edits"] == []
     run("check", "--fix", ".", cwd=tree.folder)
@@ -189,7 +189,8 @@ def test_the_encoding_and_the_line_ends_stay(tree):
 def test_a_credential_is_neither_copied_nor_shown(tree):
     tree.write(compose(defaults="metrics_generator: {remote_write_headers: {Authorization: hunter2x}}\n"))
     for more in (["--diff"], ["--diff", "--format", "json"], ["--diff", "--format", "sarif"], []):
-        assert "hunter2x" not in tree.keep(*more, ".")
+        printed = tree.keep(*more, ".")
+        assert "a credential is never copied" in printed and "hunter2x" not in printed
     assert "metrics_generator" not in tree.tenants()["shop"]
 
 
@@ -215,7 +216,7 @@ def test_a_tenant_that_is_spread_over_files_of_values(tree):
 
 def test_a_null_in_values_is_not_written_twice(tree):
     tree.write({"values.yaml": VALUES + below("per_tenant_overrides:", SHOP + "  compaction:\n    block_retention:\n")})
-    tree.keep()
+    assert LOST in tree.keep()
     assert tree.read()["values.yaml"].count(b"block_retention") == 2
 
 

@@ -180,7 +180,8 @@ def test_a_version_from_before_its_tag_may_have_more_fields_and_is_not_called_ne
 def test_an_installation_says_once_that_its_tempo_is_newer(tmp_path, tag):
     (tmp_path / "compose.yaml").write_text(json.dumps({"services": {"tempo": {
         "image": f"grafana/tempo:{tag}", "command": ["-config.file=/c/tempo.yaml", "-config.strict"], "volumes": ["./:/c"]}}}))
-    (tmp_path / "tempo.yaml").write_text(STORAGE + "multitenancy_enabled: true\noverrides: {per_tenant_override_config: /c/tenants.yaml}\n")
+    (tmp_path / "tempo.yaml").write_text(STORAGE.replace("path: /", "path: /var/tempo/") +
+                                         "multitenancy_enabled: true\noverrides: {per_tenant_override_config: /c/tenants.yaml}\n")
     (tmp_path / "tenants.yaml").write_text(GOOD_TENANT + "      rate_limit_spans: 5\n")
     code, report = check_json(tmp_path)
     codes = [finding["code"] for finding in findings(report)]

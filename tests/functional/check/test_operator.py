@@ -5,7 +5,7 @@ import json
 import pytest
 from chart_releases import BURST, LIMIT, RETENTION, limits_of
 from generated_values import findings_in, with_key
-from repositories import OLD, Report, an_object, text, write
+from repositories import OLD, Report, an_object, overlay, text, write
 from reviews import overrides, review
 from support.program import check_json, run
 
@@ -137,3 +137,18 @@ def test_a_stack_shows_the_limits_that_it_sets(tmp_path):
     written = {"global": {"ingestion": {"ingestionRateLimitBytes": 7000, "maxTracesPerUser": 5}}}
     known = limits_of(tmp_path, stack({"global": {"traces": "100h"}}, limits=written, extraConfig=extra))
     assert [known.get(field) for field in (RETENTION, LIMIT, BURST, "ingestion.max_traces_per_user")] == ["100h0m0s", 7000, 20000000, 9]
+
+
+REPAIRS = "[{op: remove, path: /spec/extraConfig/tempo/querier}]"
+ADDS = "[{op: add, path: /spec/extraConfig/tempo/server, value: {log_level: warn}}]"
+
+
+@pytest.mark.parametrize(("patches", "is_error"), [([REPAIRS], False), ([ADDS], True), ([REPAIRS, ADDS], True)])
+def test_an_error_is_a_warning_if_every_overlay_changes_the_settings(tmp_path, patches, is_error):
+    misspelt = stack({}, extraConfig={"tempo": {"querier": {"max_concurent_queries": 5}}})
+    files = {}
+    for number, patch in enumerate(patches):
+        files |= overlay(f"zone-{number}", misspelt, patches=[{"target": {"kind": "TempoStack"}, "patch": patch}])
+    report = Report(tmp_path, files)
+    assert "base/s.yaml config/unknown-field" in (report.errors if is_error else report.warnings)
+    assert bool(report.errors) == is_error

@@ -156,7 +156,7 @@ def test_of_a_secret_nothing_is_printed(objects, marker, field, tmp_path):
     file.write_text("\n---\n".join(json.dumps(obj) for obj in secrets))
     for form in ("text", "json"):
         done = run("check", "--format", form, file)
-        assert done.returncode in (0, 1), done.stderr
+        assert done.returncode == 1 and b"config/" in done.stdout, done.stderr
         assert not lines_with(marker, done.stdout + done.stderr)
 
 
@@ -166,6 +166,7 @@ def test_check_of_a_file_prints_no_value(texts, marker, flag, key, tmp_path):
         file = tmp_path / "file.yaml"
         file.write_text(text)
         done = run("check", flag, file)
+        assert b"1 file: " in done.stdout, done.stderr
         assert not lines_with(marker, done.stdout + done.stderr), text
 
 
@@ -285,8 +286,10 @@ def test_no_finding_about_an_annotation_repeats_a_credential(marker, credential,
     file.write_text(json.dumps(obj))
     for form in FORMATS:
         done = run("check", "--format", form, file)
+        assert b"annotation/bad-value" in done.stdout
         assert not lines_with(marker, done.stdout + done.stderr)
-    assert not lines_with(marker, run("review", "--phase", "validate", stdin=review(obj)).stdout)
+    answer = run("review", "--phase", "validate", stdin=review(obj)).stdout
+    assert b"annotation/bad-value" in answer and not lines_with(marker, answer)
 
 
 def test_the_server_neither_answers_nor_logs_nor_counts_a_value(objects, marker, serve):

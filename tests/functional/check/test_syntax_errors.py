@@ -44,4 +44,5 @@ def test_indentation_with_no_break_spaces_is_named(tmp_path):
 
 
 def test_a_no_break_space_within_a_text_is_not_blamed(tmp_path):
-    assert "no-break space" not in output(tmp_path, "a: b\u00a0c\n  d: e\n", "check", "--config")
+    printed = output(tmp_path, "a: b\u00a0c\n  d: e\n", "check", "--config")
+    assert "[yaml/syntax]" in printed and "no-break space" not in printed

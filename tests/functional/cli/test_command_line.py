@@ -85,7 +85,8 @@ def test_a_bad_twin_is_refused_as_its_flag_is(tmp_path, command, flag):
 
 
 def test_a_bad_twin_of_another_command_does_no_harm():
-    assert run("version", env={"TEMPO_ADMISSION_FORMAT": "xml", "TEMPO_ADMISSION_DRAIN_DELAY": "soon"}).returncode == 0
+    done = run("version", env={"TEMPO_ADMISSION_FORMAT": "xml", "TEMPO_ADMISSION_DRAIN_DELAY": "soon"})
+    assert done.returncode == 0 and done.stdout.startswith(b"tempo-admission ")
 
 
 def test_the_version_is_told():
@@ -104,4 +105,4 @@ def test_the_version_flag_prints_what_the_command_does():
 
 
 def test_no_variable_stands_for_the_version_flag():
-    assert run("policy", "default", env={"TEMPO_ADMISSION_VERSION": "1"}).stdout == run("policy", "default").stdout
+    assert b"kind: Policy" in run("policy", "default", env={"TEMPO_ADMISSION_VERSION": "1"}).stdout

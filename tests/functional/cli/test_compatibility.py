@@ -1,4 +1,4 @@
-"""What worked with a release works with every later one."""
+"""The interface of the last release keeps working, and the files of every release keep opening."""
 
 import json
 import re
@@ -20,8 +20,23 @@ def stored(kind):
     return pytest.mark.parametrize("text", files)
 
 
-def test_nothing_disappears_from_the_interface():
-    assert sorted(interface.listed() - interface.offered()) == []
+def without_upgrade_step(removed_lines, changelog):
+    """Returns the lines whose last name, such as a flag or a key, is not in a code span of the newest section's upgrade steps."""
+    steps = changelog.split("\n## [")[1].partition("\n### Upgrade steps\n")[2]
+    named = {name for span in re.findall(r"`([^`]+)`", steps) for name in re.findall(r"[\w/-]+", span)}
+    return sorted(line for line in removed_lines if re.findall(r"[\w/-]+", line.partition(": ")[0])[-1] not in named)
+
+
+def test_nothing_disappears_from_the_interface_without_an_upgrade_step():
+    assert without_upgrade_step(interface.listed() - interface.offered(), (ROOT / "CHANGELOG.md").read_text()) == []
+
+
+def test_only_the_upgrade_steps_of_the_next_release_excuse_a_removal():
+    changelog = ("# Changelog\n## [Unreleased]\n- `--every` is gone.\n"
+                 "### Upgrade steps\n1. Drop `scan --every-day` and `policy.old: true`.\n"
+                 "## [0.1.0]\n### Upgrade steps\n1. Stop reading `ready`.\n")
+    unexcused = ["command scan --every", "json scan .namespaces[].ready: boolean"]
+    assert without_upgrade_step([*unexcused, "command scan --every-day", "chart .policy.old"], changelog) == unexcused
 
 
 def test_every_version_of_the_changelog_has_its_record():
@@ -36,7 +51,7 @@ def test_a_released_policy_passes_its_released_tests(file, tmp_path):
     (tmp_path / "tests.yaml").write_text(file["text"])
     done = run("policy", "test", "--policy", "-", "--values-dir", ROOT / "docs/policies/tests/load-balancer", tmp_path / "tests.yaml",
                stdin=policy)
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert done.returncode == 0 and b" passed, 0 failed" in done.stdout, done.stdout + done.stderr
 
 
 @stored("policy")
@@ -46,7 +61,7 @@ def test_a_released_policy_loads(text, tmp_path):
         if "fromFile: " in line and not line.lstrip().startswith("#"):
             (tmp_path / line.partition("fromFile: ")[2].strip("} ")).write_text("value")
     done = run("policy", "validate", tmp_path / "policy.yaml", "--values-dir", tmp_path)
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert done.returncode == 0 and b": valid, " in done.stdout, done.stdout + done.stderr
 
 
 @stored("declared-tenants")
@@ -54,7 +69,7 @@ def test_released_declared_tenants_are_allowed(text):
     metadata = {"name": "tenants", "labels": {"tempo-admission.io/tenants": "true"}}
     manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"tenants.yaml": text}}
     done = run("check", "--now=2026-06-01T00:00:00Z", "--fail-on=not-judged", "-", stdin=json.dumps(manifest))
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert done.returncode == 0 and b"allowed (tenants.yaml)" in done.stdout, done.stdout + done.stderr
 
 
 @stored("chart-values")

@@ -29,7 +29,7 @@ def executable(path, text):
 def test_a_busy_port_gets_a_remedy(flag):
     with socket.create_server(("127.0.0.1", 0)) as other_program:
         done = run_demo(BINARY, flag, str(other_program.getsockname()[1]))
-    assert done.returncode == 1 and done.stderr.endswith(f"{REMEDY}\n")
+    assert done.returncode == 1 and "cannot listen on" in done.stderr and done.stderr.endswith(f"{REMEDY}\n")
 
 
 def test_another_failure_gets_no_advice_about_ports():

@@ -257,7 +257,10 @@ def test_no_policy_reaches_the_terminal_unclean(policy, tmp_path):
 def test_no_review_answer_reaches_the_terminal_unclean():
     body = review(service(name="s" + HOSTILE), namespace="n" + HOSTILE)
     for phase in ("mutate", "validate"):
-        assert_safe(run("review", "--phase", phase, "-", stdin=body))
+        done = run("review", "--phase", phase, "-", stdin=body)
+        assert b'"allowed":true' in done.stdout
+        assert_safe(done)
+    assert b"forged" in done.stdout, "the warning repeats the name"
 
 
 def test_no_log_line_holds_hostile_text(serve):

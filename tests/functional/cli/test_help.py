@@ -19,7 +19,7 @@ def test_every_help_fits_100_columns_and_has_each_variable_beside_its_flag():
     flags = [line for line in lines if line.startswith("  -") and not line.startswith(("  -h,", "  --version"))]
     assert len(flags) > 50
     # A variable that is set for `check` must not fail `tenants`.
-    of_tenants = "  --fail-on error|warning|not-judged|loss|never (default never)"
+    of_tenants = "  --fail-on error|outage|warning|not-judged|loss|never (default never)"
     the_default = "  -A,--all-namespaces"
     assert [line for line in flags if "[TEMPO_ADMISSION_" not in line] == [the_default, of_tenants, the_default]
 

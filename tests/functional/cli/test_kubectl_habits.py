@@ -12,7 +12,9 @@ COMMANDS = ["check", "scan", "tenants", "serve", "review", "provision", "policy 
 
 
 def help_of(command, flag):
-    return run(*command.split(), flag).stdout.decode()
+    text = run(*command.split(), flag).stdout.decode()
+    assert f"Usage: tempo-admission {command}" in text
+    return text
 
 
 def flags_of(command):

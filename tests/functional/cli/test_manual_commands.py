@@ -39,11 +39,3 @@ def test_a_page_that_enables_the_scanner_waits_for_its_pod():
 def test_a_command_that_reads_the_logs_of_several_pods_goes_past_a_waiting_one():
     commands = [line for text in SECTIONS.values() for line in re.findall(r"kubectl .*logs .*(?:-l|--selector|--all-pods)\b.*", text)]
     assert commands and [command for command in commands if "--ignore-errors" not in command] == []
-
-
-def test_the_production_values_have_the_built_in_rules_that_the_guide_turns_on():
-    def turned_on(values):
-        return [rule for rule in yaml.safe_load(values)["policy"].get("services", []) if list(rule) == ["name"]]
-
-    first_policy = re.search(r"(?s)<<'EOF'\n(.*?)EOF", (ROOT / "docs/install.md").read_text())[1]
-    assert turned_on((ROOT / "docs/production/values.yaml").read_text()) == turned_on(first_policy) != []

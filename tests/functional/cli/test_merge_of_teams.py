@@ -58,7 +58,7 @@ def test_every_admitted_file_keeps_its_values(folder):
         team = f"team-{number}"
         spellings, values = zip(*(draw.choice(list(table.items())) for table in (NUMBERS, NUMBERS, PROCESSORS)), strict=True)
         written = of_team(team, {"overrides.yaml": f"overrides:\n  {team}: {draw.choice(FORMS).format(*spellings)}{draw.choice(ENDINGS)}"})
-        is_admitted = check_json("--policy", folder / "values.yaml", "-", stdin=json.dumps(written))[0] == 0
+        is_admitted = check_json("--policy", folder / "values.yaml", "--fail-on=error", "-", stdin=json.dumps(written))[0] == 0
         assert is_admitted == (None not in values), written
         if is_admitted:
             admitted.append(written)
@@ -85,4 +85,5 @@ def test_a_stored_breach_stops_the_merge(folder):
 def test_the_platform_can_stop_a_tenant(folder):
     stop = {"name": "stop", "oldObject": tenants({"mail": 1}), "object": tenants({"mail": 0})}
     (folder / "tests.yaml").write_text(json.dumps({"tests": [stop]}))
-    assert run("policy", "test", "--policy", "values.yaml", "tests.yaml", cwd=folder).returncode == 0
+    done = run("policy", "test", "--policy", "values.yaml", "tests.yaml", cwd=folder)
+    assert done.returncode == 0 and b"1 passed, 0 failed" in done.stdout

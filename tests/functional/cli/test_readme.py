@@ -32,8 +32,7 @@ def test_the_service_gets_the_marked_lines(tmp_path):
     before, after = (yaml.safe_load("".join(line[1:] for line in lines if line[0] in marks)) for marks in (" ", " +"))
     before["metadata"]["namespace"] = "tempo"
     assert annotations_added(answer(tmp_path, before | {"apiVersion": "v1"})) == after["metadata"]["annotations"]
-    optional, rule = yaml.safe_load(block("yaml"))["policy"]["services"]
-    assert optional == {"name": "http-port-metrics"}
+    rule, = yaml.safe_load(block("yaml"))["policy"]["services"]
     assert rule["annotations"] and rule["annotations"].items() < after["metadata"]["annotations"].items()
 
 
@@ -50,22 +49,30 @@ def test_the_policy_admits_the_defaults_of_tempo_3_and_a_lower_cap_does_not(tmp_
     assert answer(tmp_path, stock, cap="20MB")["allowed"]
 
 
+def joined(text):
+    """Joins continued lines, because the README wraps its commands for a narrower screen than the other pages."""
+    return re.sub(r"\\\n *", "", text)
+
+
+def commands_of_the_readme():
+    return re.split(r"(?m)^#.*\n", joined(block("sh")))[1:]
+
+
 def test_the_commands_are_those_that_the_tests_of_the_install_page_type():
-    page = (ROOT / "docs/install.md").read_text()
-    assert [command in page for command in re.split(r"(?m)^#.*\n", block("sh"))[1:]] == [True] * 3
+    page = joined((ROOT / "docs/install.md").read_text())
+    assert [command in page for command in commands_of_the_readme()] == [True] * 3
 
 
 def test_the_charts_page_installs_as_the_readme_does():
-    install = re.split(r"(?m)^#.*\n", block("sh"))[1]
-    assert install in (ROOT / "charts/tempo-admission/README.md").read_text()
+    assert commands_of_the_readme()[0] in joined((ROOT / "charts/tempo-admission/README.md").read_text())
 
 
 def test_only_an_emergency_installs_without_the_one_values_file():
-    install = re.split(r"(?m)^#.*\n", block("sh"))[1].split()
+    install = commands_of_the_readme()[0].split()
     for page in [*ROOT.glob("docs/**/*.md"), *ROOT.glob("charts/*/README.md")]:
         text = page.read_text().replace("--values tempo-admission/values.yaml", "--values policy-values.yaml")
         commands = re.findall(r"helm (?:install|upgrade)(?: --install)? tempo-admission (?:.*\\\n)*.*", text)
-        assert page.name == "emergencies.md" or all(command.split() == install for command in commands), page
+        assert page.name == "emergencies.md" or all(joined(command).split() == install for command in commands), page
         assert not re.search(r"(?m)^(cat|echo .*) > \S*policy-values.yaml", text), page
 
 

@@ -130,7 +130,7 @@ def test_the_version_is_where_an_upgrade_starts(repo):
 def test_what_applies_is_shown(repo):
     repository(repo, "{fail-on: 'warning, loss', tempo-version: 2.10}")
     shown = run("check", ".", "--show-settings", cwd=repo).stdout
-    assert shown == b"policy: preset:default\nfail-on: error,warning,loss\ntempo-version: 2.10\n"
+    assert shown == b"policy: preset:default\nfail-on: error,outage,warning,loss\ntempo-version: 2.10\n"
 
 
 VALID = ["", "---\n# nothing\n", "exclude:\nfail-on: []\n", "policy: preset:default\nexclude: [a, b/c]\nfail-on: [warning, loss]\n",
@@ -168,7 +168,8 @@ def test_the_schema_agrees_with_the_program(repo):
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_it_may_be_saved_on_windows(repo, encoding):
-    assert said("check", ".", cwd=repository(repo, "# ours\r\nfail-on: never\r\n".encode(encoding)))[0] == 0
+    code, text = said("check", ".", cwd=repository(repo, "# ours\r\nfail-on: never\r\n".encode(encoding)))
+    assert code == 0 and "1 error" in text
 
 
 @pytest.mark.parametrize("policy", [
@@ -206,13 +207,14 @@ def test_the_base_decides_what_fails_and_what_is_skipped(repo, flag, directory, 
 def test_settings_that_did_not_change_are_those_of_a_base_without_the_path(repo, path):
     write(repo.parent / "base", {".git": "", NAME: "fail-on: never"})
     code, text = said("check", path, "--settings-base", "../base", cwd=repository(repo, "fail-on: never"), stdin=BAD)
-    assert code == 0 and "this change" not in text, text
+    assert code == 0 and "1 error" in text and "this change" not in text, text
 
 
 def test_outside_git_the_base_is_searched_no_further_than_the_files(tmp_path):
     for side in ("base", "today"):
         write(tmp_path / side, {NAME: "fail-on: never", FILE: GOOD})
-    assert NAME not in said("check", "envs", "--base", "../base", cwd=tmp_path / "today")[1]
+    code, text = said("check", "envs", "--base", "../base", cwd=tmp_path / "today")
+    assert code == 0 and "old findings left out" in text and NAME not in text
 
 
 def test_a_base_inside_the_repository_does_not_get_todays_settings(repo):

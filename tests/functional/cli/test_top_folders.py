@@ -41,16 +41,15 @@ def test_git_ignores_every_key_below_certs(tmp_path):
     assert subprocess.check_output(["git", "status", "--short"], cwd=tmp_path) == b"?? .gitignore\n"
 
 
-def test_the_readme_of_the_manifests_has_each_mode_and_preset():
-    def policy_of(folder):
+def test_the_readme_of_the_manifests_has_each_mode():
+    def mode_of(folder):
         while not (folder / "policy.yaml").exists():
             folder /= yaml.safe_load((folder / "kustomization.yaml").read_text())["resources"][0]
-        policy = yaml.safe_load((folder / "policy.yaml").read_text())
-        return policy["mode"], policy["extends"]
+        return yaml.safe_load((folder / "policy.yaml").read_text())["mode"]
 
     top = ROOT / "manifests"
-    rows = re.findall(r"(?m)^\| `(\S+)` \| (\w+) \| `(\w+)`", (top / "README.md").read_text())
-    assert rows == [(str(folder.relative_to(top)), *policy_of(folder)) for folder in [top / "base", *sorted(top.glob("overlays/*"))]]
+    rows = re.findall(r"(?m)^\| `(\S+)` \| (\w+) \|", (top / "README.md").read_text())
+    assert rows == [(str(folder.relative_to(top)), mode_of(folder)) for folder in [top / "base", *sorted(top.glob("overlays/*"))]]
 
 
 def test_plain_cmake_configures_an_optimized_and_hardened_server(tmp_path):

@@ -1,7 +1,7 @@
 """`--fail-on loss` fails on both codes, and is refused where nothing is compared."""
 
 import pytest
-from changed_installations import REFUSE_LOSSES, PullRequest, Tempo, compose_project, s3
+from changed_installations import DEFAULT, LOSS, PullRequest, Tempo, compose_project, s3
 from chart_releases import PARTS_2, SINGLE_2, by_flux, fails_gate
 from repositories import write
 from support.program import run
@@ -19,11 +19,8 @@ AFTER = {
 @pytest.mark.parametrize(
     ("change", "words", "exit_code"),
     [
-        ("loss", None, 0),
         ("loss", "loss", 1),
         ("loss", "error,loss", 1),
-        ("loss", "error", 0),
-        ("not known", None, 0),
         ("not known", "loss", 1),
         ("harmless", "loss", 0),
         ("error", "loss", 1),
@@ -34,9 +31,16 @@ def test_the_exit_code(tmp_path, command, change, words, exit_code):
     assert done.returncode == exit_code, done.stdout.decode() + done.stderr.decode()
 
 
-@pytest.mark.parametrize(("change", "exit_code"), [("loss", 1), ("not known", 0)])
-def test_a_policy_can_make_a_loss_an_error(tmp_path, policy, change, exit_code):
-    assert PullRequest(tmp_path, BEFORE, AFTER[change]).run("check", ".", "--policy", policy(REFUSE_LOSSES)).returncode == exit_code
+@pytest.mark.parametrize("change", ["loss", "not known"])
+@pytest.mark.parametrize(("command", "exit_code"), [("check", 1), ("tenants", 0)])
+def test_without_the_flag_only_check_fails(tmp_path, change, command, exit_code):
+    assert PullRequest(tmp_path, BEFORE, AFTER[change]).run(command, ".").returncode == exit_code
+
+
+@pytest.mark.parametrize("change", ["loss", "not known"])
+def test_a_policy_can_make_a_loss_a_warning(tmp_path, policy, change):
+    pull_request, flags = PullRequest(tmp_path, BEFORE, AFTER[change]), ["--policy", policy(f"{DEFAULT}severity: {{{LOSS}: warning}}\n")]
+    assert [pull_request.run("check", ".", *flags, "--fail-on", level).returncode for level in ("error", "loss")] == [0, 1]
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,7 @@
 """`--fix` leaves out an edit that would lose traces, says why, and copies no credential."""
 
 import json
+import textwrap
 
 import pytest
 import yaml
@@ -47,8 +48,9 @@ def test_a_longer_default_is_copied(tmp_path):
 
 
 def test_a_default_is_not_copied_over_a_longer_flag(tmp_path):
-    fix(tmp_path, compose_project(Tempo(retention="24h", flag="1440h", defaults=kept("72h"), tenants={"maps": {}})), ".", "--keep-defaults")
-    assert fixed_text(tmp_path).count("72h") == 1
+    files = compose_project(Tempo(retention="24h", flag="1440h", defaults=kept("72h"), tenants={"maps": {}}))
+    done, _ = fix(tmp_path, files, ".", "--keep-defaults")
+    assert fixed_text(tmp_path).count("72h") == 1 and b"left to you" in done.stderr
 
 
 def test_a_diff_does_not_offer_the_edit(tmp_path):
@@ -79,14 +81,21 @@ def test_a_corrected_key_is_no_loss(tmp_path, key):
     assert request.said() == []
 
 
-@pytest.mark.parametrize("form", [compose_project, manifests, bare_files])
+def block_manifests(tempo):
+    """`manifests` has its files in escaped strings, which --fix does not edit."""
+    config_map, workload = yaml.safe_load_all(manifests(tempo)["all.yaml"])
+    files = "".join(f"  {key}: |\n{textwrap.indent(file, '    ')}" for key, file in config_map.pop("data").items())
+    return {"all.yaml": f"{text(config_map)}data:\n{files}---\n{text(workload)}"}
+
+
+@pytest.mark.parametrize("form", [compose_project, block_manifests, bare_files])
 def test_a_fix_for_the_next_tempo_keeps_the_retention(tmp_path, form):
     """Tempo 3.0 refuses `compactor`, and without its retention would keep traces for 14 days."""
     fix(tmp_path, form(Tempo()), ".", "--tempo-version", "3.0")
     [name] = [name for name in ("tempo.yaml", "all.yaml") if (tmp_path / "head" / name).exists()]
     config = next(yaml.safe_load_all((tmp_path / "head" / name).read_text()))
     config = yaml.safe_load(config["data"]["tempo.yaml"]) if "data" in config else config
-    assert config.get("backend_worker", config.get("compactor"))["compaction"] == kept("1440h")
+    assert "compactor" not in config and config["backend_worker"]["compaction"] == kept("1440h")
 
 
 def old_values(retention):

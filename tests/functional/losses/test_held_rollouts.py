@@ -5,7 +5,7 @@ import json
 from dataclasses import replace
 
 import pytest
-from changed_installations import PullRequest, codes, codes_in, update
+from changed_installations import PullRequest, codes
 from fake_api_server import FakeApiServer
 from guarded_cluster import GuardedCluster, owning
 from rollouts import workload
@@ -200,8 +200,6 @@ def test_a_bucket_in_a_flag_needs_no_configmap(cluster):
 
 def test_removing_the_key_needs_a_confirmation(cluster, start):
     emptied = modified(config_of(start), lambda one: one["data"].pop("tempo.yaml"))
-    warned = update(config_of(start), emptied)
-    assert warned["allowed"] and codes_in(warned) == ["change/not-known"]
     refused = cluster.write(emptied)
     assert "tempo.yaml would be removed" in refused.refusal
     cluster.confirm(refused.confirmations)

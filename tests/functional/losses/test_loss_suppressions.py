@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 import yaml
 from changed_installations import (
+    DEFAULT,
     LOSS,
-    REFUSE_LOSSES,
     PullRequest,
     Tempo,
     compose_project,
@@ -39,15 +39,15 @@ def confirm(policy):
     """confirm(before, after) is the policy with the entries that the refusal prints."""
 
     def with_entries(before, after):
-        entries = printed_suppressions(answer(before, after, policy(REFUSE_LOSSES))["status"]["message"])
+        entries = printed_suppressions(answer(before, after, policy(DEFAULT))["status"]["message"])
         assert entries
-        return policy(REFUSE_LOSSES + text({"suppressions": entries}), "confirmed.yaml")
+        return policy(DEFAULT + text({"suppressions": entries}), "confirmed.yaml")
 
     return with_entries
 
 
 def test_the_entry_names_the_namespace_the_tenant_the_value_and_a_day(policy):
-    [entry] = printed_suppressions(answer(BEFORE, shortened(maps="96h"), policy(REFUSE_LOSSES))["status"]["message"])
+    [entry] = printed_suppressions(answer(BEFORE, shortened(maps="96h"), policy(DEFAULT))["status"]["message"])
     assert entry == {
         "code": LOSS,
         "namespaces": ["observe"],
@@ -125,13 +125,13 @@ def test_an_entry_expires(tmp_path, confirm, now, is_confirmed):
 
 def test_the_pull_request_prints_the_entry_that_the_webhook_needs(tmp_path, policy):
     before, after = INTENDED["two values"]
-    refusing = policy(REFUSE_LOSSES)
+    refusing = policy(DEFAULT)
     done = PullRequest(tmp_path, helm_release(before), helm_release(after)).run("check", ".", "--policy", refusing, "--now", NOW)
     entries = printed_suppressions(done.stdout.decode())
     printed = printed_suppressions(answer(before, after, refusing)["status"]["message"])
     assert [one.pop("configMap") for one in printed] == ["traces"] * 2
     assert len(entries) == 2 and sorted(entries, key=str) == sorted(printed, key=str)
-    assert run("policy", "validate", policy(REFUSE_LOSSES + text({"suppressions": entries}))).returncode == 0
+    assert run("policy", "validate", policy(DEFAULT + text({"suppressions": entries}))).returncode == 0
 
 
 def test_an_entry_that_cannot_name_all_tenants_says_so(tmp_path):

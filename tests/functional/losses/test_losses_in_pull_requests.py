@@ -276,7 +276,7 @@ def test_an_error_in_staging_does_not_excuse_one_in_production(tmp_path):
     before = sites(staging="3.0.3", production="2.10.8")
     assert PullRequest(tmp_path / "same", before, before).run("check").returncode == 0
     findings = PullRequest(tmp_path / "raised", before, sites(staging="3.0.3", production="3.0.3")).findings()
-    assert [found["path"] for found in findings if found["severity"] == "error"] == ["compactor"]
+    assert [found["path"] for found in findings if found["severity"] == "error" and found["code"] != LOSS] == ["compactor"]
 
 
 def test_a_loss_in_staging_does_not_excuse_one_in_production(tmp_path):

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 import pytest
-from changed_installations import LOSS, NOT_KNOWN, REFUSE_LOSSES, Tempo, codes_in, config_map_of, kept, report_of, s3, update
+from changed_installations import DEFAULT, LOSS, NOT_KNOWN, Tempo, codes_in, config_map_of, kept, report_of, s3, update
 from reviews import review
 from support.program import run
 
@@ -43,16 +43,16 @@ BOTH_FILES = pytest.mark.parametrize("name", ["a tenant's retention", "the proce
 
 
 @pytest.mark.parametrize(("before", "after", "words"), LOSSES.values(), ids=LOSSES)
-def test_a_loss_is_a_warning_until_the_policy_makes_it_an_error(policy, before, after, words):
-    warned = update(before, after)
+def test_a_loss_is_refused_unless_the_policy_makes_it_a_warning(policy, before, after, words):
+    warned = update(before, after, "--policy", policy(f"{DEFAULT}severity: {{{LOSS}: warning}}\n"))
     assert warned["allowed"] and codes_in(warned) == [LOSS]
     assert words in warned["warnings"][0] and words in warned["auditAnnotations"]["loses-traces"]
-    refused = update(before, after, "--policy", policy(REFUSE_LOSSES))
+    refused = update(before, after)
     assert not refused["allowed"] and words in refused["status"]["message"]
 
 
-def test_what_the_object_does_not_show_is_not_known_and_not_refused(policy):
-    response = update(overrides({"maps": kept("2400h"), "ads": {}}), overrides({"ads": {}}), "--policy", policy(REFUSE_LOSSES))
+def test_what_the_object_does_not_show_is_not_known_and_not_refused():
+    response = update(overrides({"maps": kept("2400h"), "ads": {}}), overrides({"ads": {}}))
     assert response["allowed"] and codes_in(response) == [NOT_KNOWN]
     assert "'maps' would change from 100d" in response["warnings"][0]
     assert "tempo.yaml is in another object" in response["auditAnnotations"]["loses-traces"]
@@ -68,25 +68,27 @@ def test_what_the_object_does_not_show_is_not_known_and_not_refused(policy):
     ],
     ids=["longer", "another limit", "the same bucket", "an upgrade that keeps the retention"],
 )
-def test_an_update_that_loses_nothing_is_quiet(policy, before, after):
-    response = update(before, after, "--policy", policy(REFUSE_LOSSES))
+def test_an_update_that_loses_nothing_is_quiet(before, after):
+    response = update(before, after)
     assert response["allowed"] and codes_in(response) == [] and "loses-traces" not in response["auditAnnotations"]
 
 
-def test_a_config_map_that_is_created_is_not_compared(policy):
-    done = run("review", "--phase", "validate", "--policy", policy(REFUSE_LOSSES), stdin=review(config(retention="1h")))
+def test_a_config_map_that_is_created_is_not_compared():
+    done = run("review", "--phase", "validate", stdin=review(config(retention="1h")))
     response = report_of(done)["response"]
     assert response["allowed"] and codes_in(response) == []
 
 
-def test_the_hint_names_the_value_of_the_new_chart(policy):
+def test_the_hint_names_the_value_of_the_new_chart():
     before, after, _ = LOSSES["an upgrade of the chart"]
-    message = update(before, after, "--policy", policy(REFUSE_LOSSES))["status"]["message"]
+    message = update(before, after)["status"]["message"]
     assert "set 'backendWorker.config.compaction.block_retention' to 1440h" in message
 
 
 def test_refusing_losses_enforces_nothing_else_in_tempo_yaml(policy):
-    response = update(config(), misspelt(config(), "max_bytes_per_tag_values_query"), "--policy", policy(REFUSE_LOSSES))
+    rules = DEFAULT + "configs: [{name: config, mode: warn}]\n"
+    assert not update(*LOSSES["the process's retention"][:2], "--policy", policy(rules))["allowed"]
+    response = update(config(), misspelt(config(), "max_bytes_per_tag_values_query"), "--policy", policy(rules))
     assert response["allowed"] and "Unknown field" in response["warnings"][0]
 
 
@@ -104,8 +106,8 @@ def test_refusing_losses_enforces_nothing_else_in_tempo_yaml(policy):
     ],
 )
 def test_losses_have_a_mode_of_their_own_below_the_ceiling(policy, name, loss_mode, ceiling, expected):
-    response = update(*LOSSES[name][:2], "--policy", policy(f'{REFUSE_LOSSES}lossMode: "{loss_mode}"\n'), "--mode", ceiling)
-    is_warned = any("retention" in warning for warning in response.get("warnings", []))
+    response = update(*LOSSES[name][:2], "--policy", policy(f'{DEFAULT}lossMode: "{loss_mode}"\n'), "--mode", ceiling)
+    is_warned = response["allowed"] and any("retention" in warning for warning in response.get("warnings", []))
     assert (not response["allowed"], is_warned, codes_in(response) == [LOSS]) == {
         "refused": (True, False, True),
         "warned": (False, True, True),
@@ -114,14 +116,24 @@ def test_losses_have_a_mode_of_their_own_below_the_ceiling(policy, name, loss_mo
     }[expected]
 
 
+@BOTH_FILES
+@pytest.mark.parametrize("rules", ["extends: recommended\n", DEFAULT + "strictUpdates: false\n", """\
+mode: enforce
+tenants: [{name: own, selector: {}, key: overrides.yaml, format: overrides}]
+configs: [{name: mine, selector: {}, key: tempo.yaml}]
+"""], ids=["the second name", "not strict", "no preset"])
+def test_every_policy_refuses_a_loss(policy, name, rules):
+    assert LOSS in update(*LOSSES[name][:2], "--policy", policy(rules))["status"]["message"]
+
+
 def test_a_rule_that_only_audits_does_not_soften_a_loss(policy):
-    softened = policy(REFUSE_LOSSES + "tenants:\n- {name: overrides, mode: audit}\n")
+    softened = policy(DEFAULT + "tenants:\n- {name: overrides, mode: audit}\n")
     assert not update(*LOSSES["a tenant's retention"][:2], "--policy", softened)["allowed"]
 
 
 def test_the_ratchet_does_not_apply(policy):
     """The stored object has an error, which the ratchet lets pass as long as nothing is lost."""
-    flags = ["--policy", policy(REFUSE_LOSSES + "tenants:\n- {name: overrides, ratchet: true, maxTenants: 1}\n")]
+    flags = ["--policy", policy(DEFAULT + "tenants:\n- {name: overrides, ratchet: true, maxTenants: 1}\n")]
     stored = config_map_of(OWN, "overrides.yaml")
     assert not update(overrides({}), stored, *flags)["allowed"]
     assert update(stored, config_map_of(replace(OWN, search_bytes=9000), "overrides.yaml"), *flags)["allowed"]
@@ -129,8 +141,8 @@ def test_the_ratchet_does_not_apply(policy):
     assert not refused["allowed"] and LOSS in refused["status"]["message"]
 
 
-def test_only_a_new_tenant_is_told_that_it_had_no_entry(policy):
+def test_only_a_new_tenant_is_told_that_it_had_no_entry():
     after = overrides(OWN.tenants | {"maps": kept("96h"), "ferry": kept("96h")})
-    lines = update(overrides(OWN.tenants), after, "--policy", policy(REFUSE_LOSSES))["status"]["message"].splitlines()
+    lines = update(overrides(OWN.tenants), after)["status"]["message"].splitlines()
     told, = (line for line in lines if "A new tenant has no traces to lose" in line)
     assert "ferry" in told and "maps" not in told

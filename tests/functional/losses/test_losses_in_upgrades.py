@@ -54,10 +54,10 @@ def test_an_upgrade_that_loses_nothing_passes(tmp_path, files):
 
 
 @pytest.mark.parametrize(("form", "heading"), [("text", "Lost traces:"), ("markdown", "## Lost traces")])
-def test_losses_come_first_and_fail_only_on_request(tmp_path, form, heading):
+def test_losses_come_first_and_fail(tmp_path, form, heading):
     done = plan(tmp_path, USUAL, "--format", form)
     lines = [line for line in done.stdout.decode().splitlines() if line]
-    assert done.returncode == 0 and lines[1] == heading and "60d to 2d" in lines[2]
+    assert done.returncode == 1 and lines[1] == heading and "60d to 2d" in lines[2]
 
 
 def test_the_plan_starts_from_the_tempo_of_the_chart(tmp_path):

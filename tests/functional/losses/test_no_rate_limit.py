@@ -32,9 +32,9 @@ def test_a_rate_is_not_lost_through_a_hashed_config_map(pier):
     assert "no-rate-limit" in answer.refusal and "web" not in answer.refusal
 
 
-def test_check_fails_for_a_lost_rate_only_with_a_base(tmp_path):
+def test_a_lost_rate_is_an_error_only_with_a_base(tmp_path):
     for name, block in (("base", RATES), ("head", NO_RATE)):
         (tmp_path / name).mkdir()
         (tmp_path / name / "tenants.yaml").write_text(json.dumps(runtime(web=block)))
-    alone, compared = (run("check", "head", "--policy", "preset:recommended", *more, cwd=tmp_path) for more in ([], ["--base", "base"]))
+    alone, compared = (run("check", "head", "--fail-on", "error", *more, cwd=tmp_path) for more in ([], ["--base", "base"]))
     assert (alone.returncode, compared.returncode) == (0, 1)

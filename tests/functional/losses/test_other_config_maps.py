@@ -6,9 +6,9 @@ import re
 import pytest
 import yaml
 from changed_installations import (
+    DEFAULT,
     LOSS,
     NOT_KNOWN,
-    REFUSE_LOSSES,
     Tempo,
     codes_in,
     config_map_of,
@@ -30,7 +30,7 @@ MARK = "tempo-admission.io/copy-of"
 NOT_READ, BAD_COPY, FLAT_FORMAT = "configmap/not-read", "configmap/bad-copy", "overrides/legacy-format"
 FLAT = "overrides:\n  maps: {ingestion_rate_limit_bytes: 4000000, ingestion_burst_size_bytes: 6000000}\n"
 PROTECTED = (
-    REFUSE_LOSSES
+    DEFAULT
     + """\
 tenants:
 - name: overrides
@@ -85,11 +85,11 @@ def api(certs, tmp_path):
 def ask(serve, api, policy):
     """The response of a webhook that may read the objects `stored`, unless that is None."""
 
-    def respond(new, old=None, stored=(), rules=REFUSE_LOSSES):
+    def respond(new, old=None, stored=(), rules=DEFAULT, **request):
         api.objects = {one["metadata"]["name"]: one for one in stored or ()}
         server = serve("--policy", policy(rules), *([] if stored is None else ["--read-configmaps", *api.flags]))
         operation = "DELETE" if new is None else "UPDATE" if old else "CREATE"
-        response = server.post("validate", review(new, operation, old)).review
+        response = server.post("validate", review(new, operation, old, **request)).review
         assert not [word for word in SECRETS if word in json.dumps(response)], response
         return response
 
@@ -97,9 +97,9 @@ def ask(serve, api, policy):
 
 
 @pytest.mark.parametrize(("retention", "said"), [("1111h", [LOSS]), ("9000h", [])])
-def test_the_neighbour_says_what_a_tenant_falls_back_to_and_refuses_nothing(ask, retention, said):
+def test_the_neighbour_says_what_a_tenant_falls_back_to(ask, retention, said):
     response = ask(runtime({"maps": {}}), runtime({"maps": kept("2400h")}), [config(retention=retention)])
-    assert response["allowed"] and codes_in(response) == said
+    assert response["allowed"] == (not said) and codes_in(response) == said
 
 
 def test_the_neighbour_says_who_falls_back_to_the_process(ask):
@@ -107,7 +107,7 @@ def test_the_neighbour_says_who_falls_back_to_the_process(ask):
     assert codes_in(ask(after, before, None)) == [NOT_KNOWN]
     assert codes_in(ask(after, before, [runtime({"hushed": kept("1111h")})])) == []
     response = ask(after, before, [runtime({"hushed": {}})])
-    assert response["allowed"] and codes_in(response) == [LOSS]
+    assert not response["allowed"] and codes_in(response) == [LOSS]
 
 
 def test_the_neighbour_does_not_excuse_a_loss_that_the_object_shows(ask):
@@ -125,7 +125,7 @@ def test_other_names_are_neighbours_only_if_the_policy_says_so(ask, api):
     before, after = (named(runtime({"maps": block}), "limits") for block in (kept("2400h"), {}))
     stored = [named(config(retention="1111h"), "settings")]
     assert found_in(ask(after, before, stored)) == {NOT_KNOWN} and not api.requests
-    assert found_in(ask(after, before, stored, REFUSE_LOSSES + "tempo: {neighbours: [{config: settings, overrides: limits}]}\n")) == {LOSS}
+    assert found_in(ask(after, before, stored, DEFAULT + "tempo: {neighbours: [{config: settings, overrides: limits}]}\n")) == {LOSS}
 
 
 @pytest.mark.parametrize(
@@ -145,7 +145,7 @@ def test_a_costly_neighbour_does_not_keep_the_object_from_being_judged(ask):
         config(retention="96h", defaults=kept("48h")),
         config(retention="2400h", defaults=kept("96h")),
         [crowd],
-        REFUSE_LOSSES + "textLimits: {steps: 400000}\n",
+        DEFAULT + "textLimits: {steps: 400000}\n",
     )
     assert not response["allowed"] and found_in(response) == {LOSS, NOT_KNOWN, NOT_READ}
 
@@ -155,12 +155,20 @@ def test_flat_tenants_pass_beside_a_neighbour_that_enables_them(ask):
     assert not ask(flat(), stored=[with_legacy("true")], rules="extends: default\ntempo: {legacyOverrides: false}\n")["allowed"]
 
 
+@pytest.mark.parametrize("old", [None, runtime({})], ids=["create", "update"])
+@pytest.mark.parametrize("stored", [[], [with_legacy("false")], [with_legacy("true")]], ids=["absent", "off", "on"])
+def test_a_dry_run_of_flat_tenants_says_whether_the_real_write_may_be_refused(ask, stored, old):
+    tried = ask(flat(), old, stored, dryRun=True)
+    assert tried["allowed"]
+    assert ("real write may be refused" in str(tried["warnings"])) == (not ask(flat(), old, stored)["allowed"])
+
+
 @pytest.mark.parametrize("stored", [None, [], [with_legacy("false")]], ids=["no right", "absent", "off"])
 def test_the_refusal_of_flat_tenants_names_a_way_out_that_works(ask, stored):
-    refused = ask(flat(), stored=stored)
+    refused = ask(flat(), runtime({}), stored)
     assert "set 'tempo.legacyOverrides' to true" in refused["status"]["message"]
     assert (NOT_READ in found_in(refused)) == (stored == [])
-    assert ask(flat(), stored=stored, rules="extends: default\ntempo: {legacyOverrides: true}\n")["allowed"]
+    assert ask(flat(), runtime({}), stored, rules="extends: default\ntempo: {legacyOverrides: true}\n")["allowed"]
 
 
 UPDATES = {
@@ -300,4 +308,4 @@ def test_the_preflight_values_add_nothing_to_the_report_of_a_release(tmp_path):
         release["spec"]["values"] |= more
         write(tmp_path, {"release.yaml": release})
         reports.append(re.sub(r":\d+", "", run("check", tmp_path).stdout.decode()))
-    assert reports[0] == reports[1]
+    assert "1 Tempo installation" in reports[0] and reports[0] == reports[1]

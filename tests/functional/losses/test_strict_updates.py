@@ -103,10 +103,22 @@ def test_the_refusal_of_a_flag_names_it(cluster):
     assert "log.levl" in cluster.write(edited(COMPACTOR, '"-target', '"-log.levl=debug", "-target')).refusal
 
 
-def test_a_file_in_a_secret_is_reported(cluster):
-    cluster.store(RUNTIME)
-    answer = cluster.write(edited(COMPACTOR, '"configMap": {"name": "pier-config"}', '"secret": {"secretName": "pier-config"}'))
+IN_A_SECRET = edited(COMPACTOR, '"configMap": {"name": "pier-config"}', '"secret": {"secretName": "pier-config"}')
+
+
+def test_a_file_in_a_secret_is_reported_if_no_rule_checks_secrets(certs, tmp_path):
+    with GuardedCluster(certs, tmp_path, "extends: default\nconfigs: [{name: config, secrets: false}]\n") as cluster:
+        cluster.store(RUNTIME)
+        answer = cluster.write(IN_A_SECRET)
     assert answer.is_allowed and "Secret 'pier-config' is not checked" in str(answer.warnings)
+
+
+def test_only_the_move_into_a_secret_is_reported(cluster):
+    cluster.store(RUNTIME, CONFIG, COMPACTOR)
+    moved = cluster.write(IN_A_SECRET)
+    assert moved.is_allowed and "moves into a Secret" in str(moved.warnings)
+    later = cluster.write(with_flag(IN_A_SECRET, "-log.level=debug"))
+    assert later.is_allowed and not later.warnings
 
 
 def test_the_workload_decides_on_flat_tenants_that_come_before_their_file(cluster):
@@ -135,10 +147,3 @@ def test_the_one_warning_of_a_dry_run_is_the_loss(cluster):
     cluster.store(CONFIG, COMPACTOR)
     (warning,) = cluster.write(with_flag(COMPACTOR, "-storage.trace.gcs.bucket=new"), dry_run=True).warnings
     assert "change/loses-traces" in warning
-
-
-def test_without_the_preset_an_uncertain_loss_in_a_workload_only_warns(certs, tmp_path):
-    with GuardedCluster(certs, tmp_path, "extends: default\nseverity: {change/not-known: error}\n") as cluster:
-        cluster.store(RUNTIME, CONFIG, COMPACTOR)
-        answer = cluster.write(with_flag(COMPACTOR, f"{RETENTION_FLAGS[2]}=$(KEEP)"))
-        assert answer.is_allowed and "change/not-known" in str(answer.warnings)

@@ -44,6 +44,14 @@ def test_only_the_very_files_of_before_are_an_undo(cluster):
     assert not cluster.write(config_of(START)).is_allowed
 
 
+def test_a_webhook_that_reads_no_config_maps_lets_an_undo_pass_too(certs, tmp_path):
+    with GuardedCluster(certs, tmp_path, reads_config_maps=False) as cluster:
+        cluster.store(*objects_of(START))
+        assert cluster.write(config_of(RAISED)).is_allowed
+        assert not cluster.write(config_of(replace(START, retention=31))).is_allowed
+        assert "undoes the last change" in str(cluster.write(config_of(START)).warnings)
+
+
 def test_an_undo_cannot_be_undone(cluster):
     moved = config_of(replace(START, bucket="other"))
     cluster.confirm(cluster.write(moved).confirmations)

@@ -6,7 +6,7 @@ Most warnings have a worst and a mildest example. An example without a code is a
 
 import hashlib
 import json
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 
 import yaml
@@ -29,10 +29,11 @@ CONFIG = {
     "overrides.per_tenant_override_config": "/conf/overrides.yaml",
 }
 ENTRY = {"ingestion.rate_limit_bytes": 5_000_000, "ingestion.burst_size_bytes": 8_000_000}
+NULL = object()
 
 
 def nested(values_by_path: Tree) -> Tree:
-    """Turns {"a.b": 1} into {"a": {"b": 1}}. A later path wins, and None removes the field."""
+    """Turns {"a.b": 1} into {"a": {"b": 1}}. A later path wins, None removes the field, and NULL leaves it empty."""
     tree: Tree = {}
     for path, value in values_by_path.items():
         *parents, name = path.split(".")
@@ -41,7 +42,7 @@ def nested(values_by_path: Tree) -> Tree:
             block = block.setdefault(parent, {})
         block.pop(name, None)
         if value is not None:
-            block[name] = value
+            block[name] = None if value is NULL else value
     return tree
 
 
@@ -123,6 +124,7 @@ RATE, BURST, TRACE_SIZE = "ingestion.rate_limit_bytes", "ingestion.burst_size_by
 DEFAULTS = "overrides.defaults."
 ON_PURPOSE = "A written 0 stops a tenant on purpose."
 TINY, NO_RATE = "overrides/tiny-size", "overrides/no-rate-limit"
+FLAT = {"overrides.enable_legacy_overrides": True}
 LIMITS = {
     "no rate and no burst": Example(NO_RATE, tenants={TENANT: {RATE: None, BURST: None}}),
     "a burst without a rate": Example(NO_RATE, tenants={TENANT: {RATE: None, BURST: 5000}},
@@ -140,6 +142,31 @@ LIMITS = {
     "a tiny default that the wildcard replaces": Example(TINY, {DEFAULTS + BURST: 20}, {"*": {}}),
     "a tiny default that a flag replaces": Example(TINY, {DEFAULTS + TRACE_SIZE: 5},
                                                    pod=(with_args("-ingester.max-bytes-per-trace=90000"),)),
+    "a tiny flat default that a flag replaces": Example(TINY, FLAT | {"overrides.max_bytes_per_trace": 5},
+                                                        pod=(with_args("-ingester.max-bytes-per-trace=90000"),)),
+    "a negative default burst": Example(NO_RATE, {DEFAULTS + BURST: -1}),
+    "a negative default rate": Example(NO_RATE, {DEFAULTS + RATE: -1, DEFAULTS + BURST: 5000},
+                                       clients=Clients(span_count=5, padding_bytes=1500)),
+    "a negative flat default burst": Example(NO_RATE, FLAT | {"overrides.ingestion_burst_size_bytes": -1}),
+    "a negative default beside another tenant's entry": Example(NO_RATE, {DEFAULTS + BURST: -1}, {"mail": {}}),
+    "a negative default that the wildcard replaces": Example(NO_RATE, {DEFAULTS + BURST: -1}, {"*": {}}),
+    "a negative flat default that the wildcard replaces": Example(NO_RATE, FLAT | {"overrides.ingestion_burst_size_bytes": -1}, {"*": {}}),
+    "a negative default that a flag replaces": Example(NO_RATE, {DEFAULTS + BURST: -1},
+                                                       pod=(with_args("-distributor.ingestion-burst-size-bytes=90000"),)),
+    "a negative flat default that a flag replaces": Example(NO_RATE, FLAT | {"overrides.ingestion_burst_size_bytes": -1},
+                                                            pod=(with_args("-distributor.ingestion-burst-size-bytes=90000"),)),
+    "two negative defaults and a flag for one": Example(NO_RATE, {DEFAULTS + RATE: -1, DEFAULTS + BURST: -1},
+                                                        pod=(with_args("-distributor.ingestion-burst-size-bytes=5000"),),
+                                                        clients=Clients(span_count=5, padding_bytes=1500)),
+    "a default burst of 0": Example(NO_RATE, {"overrides": nested({"defaults." + BURST: 0})}, why_not_outage=ON_PURPOSE),
+    "a default burst of 0 that admits only listed tenants": Example(None, {DEFAULTS + BURST: 0}, {TENANT: {}}),
+    "an empty default rate": Example(NO_RATE, {DEFAULTS + RATE: NULL, DEFAULTS + BURST: 5000},
+                                     clients=Clients(span_count=5, padding_bytes=1500)),
+    "an empty flat default burst": Example(NO_RATE, FLAT | {"overrides.ingestion_burst_size_bytes": NULL}),
+    "an empty ingestion block in the defaults": Example(NO_RATE, {DEFAULTS + "ingestion": NULL}),
+    "an empty block of defaults": Example(NO_RATE, {"overrides.defaults": NULL}),
+    "an empty block of overrides": Example(NO_RATE, {"overrides": NULL}),
+    "a negative default trace size": Example("overrides/negative-number", {DEFAULTS + TRACE_SIZE: -1}),
     "a delay of every push": Example("overrides/dangerous-switch", tenants={TENANT: {"ingestion.artificial_delay": "6s"}}),
     "a long delay of every push": Example("overrides/dangerous-switch", tenants={TENANT: {"ingestion.artificial_delay": "60s"}},
                                           why_not_outage="The files do not show how long a sender waits."),
@@ -209,6 +236,8 @@ CLIENTS = {
     "TLS to a plain receiver": Example(CLIENT_TLS, clients=Clients(protocol="grpc", span_port=4317, spans_use_tls=True)),
     "plain HTTP to a receiver with TLS": Example(CLIENT_TLS, {f"{OTLP}.http.tls": SERVER_TLS}),
 }
+CLIENTS |= {name: replace(example, why_not_outage="The client's file may be undeployed, or another layer may correct it.")
+            for name, example in CLIENTS.items() if example.code}
 
 UNWRITABLE = "config/unwritable-path"
 USER_OVERRIDES = "overrides.user_configurable_overrides"

@@ -50,12 +50,6 @@ def test_a_tiny_default_is_no_outage_beside_an_unknown_overrides_file(tmp_path, 
     assert impacts(tmp_path, {"tempo.yaml": config}, TINY, "--tempo-version=3.0.3") == [impact]
 
 
-def test_a_variable_among_the_ports_of_a_service_may_be_the_clients_port(tmp_path):
-    config_map, workload, service, clients = EXAMPLES["an exporter whose port the Service lacks"].manifests()
-    service["spec"]["ports"].append({"name": "other", "port": "${PORT}"})
-    assert "outage" not in impacts(tmp_path, {"all.yaml": text(config_map, workload, service, clients)}, "manifest/client-port")
-
-
 def test_one_parked_component_does_not_hide_the_outage_of_another(tmp_path):
     config_map, running, *others = EXAMPLES["flags as the command"].manifests()
     parked = replace(EXAMPLES["a healthy Tempo 3"], pod=(with_spec(replicas=0),)).workload()

@@ -13,7 +13,9 @@ FAILING = [name for name, (_, outcome) in RECORDED.items() if outcome != "works"
 
 
 def findings_of(folder, example):
-    return Report(folder, {"all.yaml": text(*example.manifests())}).findings
+    """The recording does not cover Prometheus, so findings about its scrapes are left out."""
+    findings = Report(folder, {"all.yaml": text(*example.manifests())}).findings
+    return [finding for finding in findings if finding["code"] != "manifest/scrape-fails"]
 
 
 def codes_of_outages(findings):

@@ -35,7 +35,7 @@ def unexercised(folder, policy, tests):
     (folder / "values.json").write_text(json.dumps({"policy": {"preset": "recommended"} | policy}))
     done = run("policy", "test", "--policy", folder / "values.json", "-",
                stdin=json.dumps({"tests": [{"name": "it"} | test for test in tests]}))
-    assert done.returncode == 0, (done.stdout + done.stderr).decode()
+    assert done.returncode == 0 and f"{len(tests)} passed".encode() in done.stdout, (done.stdout + done.stderr).decode()
     return [line for line in done.stdout.decode().splitlines() if line.startswith("not exercised: ")]
 
 

@@ -17,13 +17,13 @@ CODE = "configmap/defaults-above-limit"
 RATE, SIZE, SERIES = "ingestion.rate_limit_bytes", "global.max_bytes_per_trace", "metrics_generator.max_active_series"
 RATE_FLAG = "-distributor.ingestion-rate-limit-bytes"
 CAP = {"path": RATE, "max": "18MB"}
-REFUSING = {"severity": {CODE: "error"}}
+WARNING = {"severity": {CODE: "warning"}}
 STORAGE = {"storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": "spans"}}}}
 VALUES = STORAGE | {"traces": {"otlp": {"grpc": {"enabled": True}}}, "ingest": {"kafka": {"address": "broker:9092"}}}
 
 
 def limited(*limits, **rule):
-    return {"extends": "recommended", "tenants": [{"name": "overrides", "limits": list(limits), **rule}]}
+    return {"extends": "default", "tenants": [{"name": "overrides", "limits": list(limits), **rule}]}
 
 
 def config(defaults=None, version="3.0.3", **settings):
@@ -62,7 +62,7 @@ def cluster_with(certs, tmp_path_factory):
 
 @pytest.mark.parametrize(("operation", "refusals"), [("CREATE", {CODE}), ("UPDATE", set())])
 def test_the_operations_of_a_rule_hold_for_the_defaults_too(tmp_path, operation, refusals):
-    assert Policy(tmp_path, limited(CAP, operations=[operation]) | REFUSING).refusals(config()) == refusals
+    assert Policy(tmp_path, limited(CAP, operations=[operation])).refusals(config(rate(19))) == refusals
 
 
 def generator(**fields):
@@ -107,25 +107,71 @@ def test_a_policy_without_a_rule_for_the_config_still_warns(tmp_path):
 
 
 @pytest.mark.parametrize(("entry", "multitenancy"), [("*", True), ("single-tenant", False)])
-def test_an_entry_for_everybody_silences_only_the_warning(tmp_path, entry, multitenancy):
-    objects = config(multitenancy_enabled=multitenancy), runtime({entry: rate(1)}), component("distributor")
-    assert not breaches(tmp_path, limited(CAP), *objects)
-    assert [finding["severity"] for finding in breaches(tmp_path, limited(CAP) | REFUSING, *objects)] == ["error"]
+def test_an_entry_for_everybody_excuses_only_a_built_in_default(tmp_path, entry, multitenancy):
+    def severities(defaults):
+        objects = config(defaults, multitenancy_enabled=multitenancy), runtime({entry: rate(1)}), component("distributor")
+        return [finding["severity"] for finding in breaches(tmp_path, limited(CAP), *objects)]
+
+    assert (severities({}), severities(rate(19))) == ([], ["error"])
 
 
-def test_the_writer_hears_it_once(cluster_with):
-    def release(version, **settings):
-        return config(version=version, **settings), runtime({}), component("distributor", version), component("querier", version)
+def in_one_config_map(defaults, entries):
+    merged = config(defaults)
+    merged["data"] |= runtime(entries)["data"]
+    return merged
 
+
+def without_version(one):
+    del one["metadata"]["labels"]["app.kubernetes.io/version"]
+    return one
+
+
+@pytest.mark.parametrize(("stored", "written", "verdict"), [
+    ([runtime({})], config(), "refused"),
+    ([], in_one_config_map({}, {}), "refused"),
+    ([], config(overrides={}), "refused"),
+    ([runtime({"*": rate(1)})], config(), "silent"),
+    ([], in_one_config_map({}, {"*": rate(1)}), "silent"),
+    ([], config(), "warned"),
+    ([runtime({})], config(overrides={"per_tenant_override_config": "/elsewhere/limits.yaml"}), "warned"),
+    ([runtime({})], without_version(config()), "warned"),
+    ([runtime({})], config(version="3.9.0"), "warned"),
+    ([], without_version(config(rate(19))), "refused"),
+], ids=["read tenants", "one ConfigMap", "no overrides file", "wildcard", "wildcard in one ConfigMap", "unread tenants", "other tenants",
+        "no version", "newer version", "written default"])
+def test_a_built_in_default_is_refused_only_if_tenants_certainly_get_it(cluster_with, stored, written, verdict):
     with cluster_with(limited(CAP)) as cluster:
-        assert not heard(cluster, *release("2.10.8"))
-        (warning,) = heard(cluster, *release("3.0.3"))
+        cluster.store(*stored)
+        answer = cluster.write(written)
+    assert ("refused" if CODE in answer.refusal else "warned" if CODE in str(answer.warnings) else "silent") == verdict, answer
+    assert answer.is_allowed == (verdict != "refused")
+
+
+@pytest.mark.parametrize("defaults", [{}, rate(19)], ids=["built in", "written"])
+@pytest.mark.parametrize("is_separate", [True, False], ids=["two ConfigMaps", "one ConfigMap"])
+def test_the_entry_that_replaces_a_default_above_the_cap_must_stay(cluster_with, defaults, is_separate):
+    def with_entries(entries):
+        return runtime(entries) if is_separate else in_one_config_map(defaults, entries)
+
+    with cluster_with(limited(CAP) | {"lossMode": "off"}) as cluster:
+        cluster.store(config(defaults), with_entries({"*": rate(1), "mill": rate(2)}))
+        assert cluster.write(with_entries({"*": rate(3)})).is_allowed
+        refusal = cluster.write(with_entries({})).refusal
+        assert CODE in refusal and "Keep the entry that replaces this default, or first set" in refusal
+        cluster.store(with_entries({"mill": rate(2), "barn": rate(2)}))
+        assert cluster.write(with_entries({"mill": rate(3)})).is_allowed, "a stored violation blocks no other edit"
+
+
+def test_a_suspicion_is_heard_once(cluster_with):
+    with cluster_with(limited(CAP)) as cluster:
+        assert not heard(cluster, config(version="2.10.8"))
+        (warning,) = heard(cluster, config())
         assert f"Set 'overrides.defaults.{RATE}' to 18000000" in warning
-        assert not heard(cluster, *release("3.0.3", server={"log_level": "warn"}))
+        assert not heard(cluster, config(server={"log_level": "warn"}))
 
 
 def test_an_image_that_raises_a_default_is_refused_with_the_reason(cluster_with):
-    with cluster_with(limited(CAP | {"reason": "ask the tracing team"}) | REFUSING) as cluster:
+    with cluster_with(limited(CAP | {"reason": "ask the tracing team"})) as cluster:
         cluster.store(config(), runtime({}), component("distributor", "2.10.8"))
         refusal = cluster.write(component("distributor", "3.0.3")).refusal
         assert CODE in refusal and refusal.endswith("The policy says: ask the tracing team")
@@ -133,12 +179,12 @@ def test_an_image_that_raises_a_default_is_refused_with_the_reason(cluster_with)
 
 @pytest.mark.parametrize("ratchet", [True, False])
 def test_an_old_default_is_under_the_ratchet(tmp_path, ratchet):
-    policy = Policy(tmp_path, limited(CAP, ratchet=ratchet) | REFUSING)
-    assert policy.refusals(config(server={"log_level": "warn"}), config()) == (set() if ratchet else {CODE})
-    assert policy.refusals(config(rate(31)), config()) == {CODE}
+    policy = Policy(tmp_path, limited(CAP, ratchet=ratchet))
+    assert policy.refusals(config(rate(30), server={"log_level": "warn"}), config(rate(30))) == (set() if ratchet else {CODE})
+    assert policy.refusals(config(rate(31)), config(rate(30))) == {CODE}
 
 
-@pytest.mark.parametrize("severity", [{}, REFUSING])
+@pytest.mark.parametrize("severity", [{}, WARNING])
 def test_no_answer_quotes_a_stored_default(cluster_with, severity):
     with cluster_with(limited({"path": RATE, "max": 18}) | severity) as cluster:
         cluster.store(config({"ingestion": {"rate_limit_bytes": 4711}}), runtime({"*": rate(0)}),
@@ -149,7 +195,7 @@ def test_no_answer_quotes_a_stored_default(cluster_with, severity):
 
 @pytest.mark.parametrize("overrides", [{}, {"max_bytes_per_trace": 100}])
 def test_the_hint_works_in_both_formats(tmp_path, overrides):
-    rules = limited({"path": RATE, "max": "9MB"}, {"path": RATE, "max": "7MB"}) | REFUSING
+    rules = limited({"path": RATE, "max": "9MB"}, {"path": RATE, "max": "7MB"})
     (finding,) = breaches(tmp_path, rules, config(version="2.10.8", overrides=overrides))
     path, value = re.fullmatch(r"set 'overrides\.(.*)' to (\d+)", finding["hint"]).groups()
     assert not Policy(tmp_path, rules).refusals(config(version="2.10.8", overrides=overrides | nested({path: int(value)})))
@@ -159,17 +205,17 @@ def test_a_tempo_stack_is_told_its_own_key(cluster_with):
     def stack(megabytes):
         return tempo_stack(with_spec(limits={"global": {"ingestion": {"ingestionRateLimitBytes": megabytes * 10**6}}}))
 
-    with cluster_with(limited(CAP) | REFUSING) as cluster:
+    with cluster_with(limited(CAP)) as cluster:
         assert "Set 'spec.limits.global.ingestion.ingestionRateLimitBytes' to 18000000" in cluster.write(stack(19)).refusal
         assert cluster.write(stack(18)).is_allowed
 
 
 @pytest.mark.parametrize("rules", [
-    limited(CAP), {"extends": "recommended", "configs": [{"name": "config", "limits": [CAP | {"path": f"overrides.defaults.{RATE}"}]}]}])
+    limited(CAP), {"extends": "default", "configs": [{"name": "config", "limits": [CAP | {"path": f"overrides.defaults.{RATE}"}]}]}])
 def test_a_flag_is_refused_only_when_it_changes(tmp_path, cluster_with, rules):
     values = {"overrides": {"defaults": rate(1)}, "distributor": {"extraArgs": [f"{RATE_FLAG}=19000000"]}}
-    assert [finding["severity"] for finding in breaches_in_values(tmp_path, rules, values)] == ["warning"]
-    with cluster_with(rules | REFUSING) as cluster:
+    assert [finding["severity"] for finding in breaches_in_values(tmp_path, rules, values)] == ["error"]
+    with cluster_with(rules) as cluster:
         assert len(heard(cluster, config(rate(1)), runtime({}), component("distributor", "3.0.3", f"{RATE_FLAG}=19000000"))) == 1
         assert cluster.write(component("distributor", "3.0.2", f"{RATE_FLAG}=19000000")).is_allowed
         assert CODE in cluster.write(component("distributor", "3.0.2", f"{RATE_FLAG}=21000000")).refusal
@@ -195,7 +241,7 @@ def test_dropping_the_flag_that_names_the_tenants_fails_the_gate(tmp_path):
     assert done.returncode == 1 and b"change/not-known" in done.stdout
 
 
-@pytest.mark.parametrize(("severity", "verb"), [({}, "warns of"), (REFUSING, "refuses")])
+@pytest.mark.parametrize(("severity", "verb"), [(WARNING, "warns of"), ({}, "refuses")])
 def test_validate_says_what_happens_to_defaults(tmp_path, severity, verb):
     assert any(f"{verb} defaults with {RATE}" in row for row in Policy(tmp_path, limited(CAP) | severity).validated())
 
@@ -245,7 +291,7 @@ def test_no_tenant_gets_more_than_a_cap_unnoticed(tmp_path, cluster_with):
         caps = dict(draw.sample([(RATE, 2 * 10**7), (SIZE, draw.choice([2, 6]) * 10**6), (SERIES, 100)], draw.randint(1, 2)))
         rules = limited(*({"path": path, "max": cap} for path, cap in caps.items())) | {"lossMode": "off"}
         policy = Policy(tmp_path, rules)
-        with cluster_with(rules | REFUSING) as cluster:
+        with cluster_with(rules) as cluster:
             cluster.store(config(nested({SIZE: 10**6, SERIES: 50}), "2.10.8"), runtime({}), component("distributor", "2.10.8"))
             for _ in range(8):
                 name = draw.choice(names)
@@ -260,8 +306,8 @@ def test_no_tenant_gets_more_than_a_cap_unnoticed(tmp_path, cluster_with):
 
 
 def test_the_row_about_defaults_names_only_namespaces_in_which_they_are_checked(tmp_path):
-    rules = limited(CAP) | REFUSING | {"configs": [{"name": "config", "namespaces": ["prod"]}]}
-    assert Policy(tmp_path, limited(CAP) | REFUSING).refusals(config(rate(50))) == {CODE}
+    rules = limited(CAP) | {"configs": [{"name": "config", "namespaces": ["prod"]}]}
+    assert Policy(tmp_path, limited(CAP)).refusals(config(rate(50))) == {CODE}
     assert Policy(tmp_path, rules).refusals(config(rate(50))) == set()
     assert [row for row in Policy(tmp_path, rules).validated() if "defaults with" in row] == [
         f"tenants/overrides: enforce prod refuses defaults with {RATE} above the maximum"]
@@ -273,7 +319,7 @@ def test_the_hint_beside_a_wildcard_lowers_the_default(tmp_path):
         (tmp_path / "values.yaml").write_text(yaml.safe_dump(VALUES | wildcard | values))
         return run("check", "values.yaml", "--chart=tempo-distributed@3.3.0", "--policy", policy.file, cwd=tmp_path)
 
-    policy = Policy(tmp_path, limited(CAP) | REFUSING)
-    refused = checked()
+    policy = Policy(tmp_path, limited(CAP))
+    refused = checked(overrides={"defaults": rate(19)})
     assert refused.returncode == 1 and f"set 'overrides.defaults.{RATE}' to 18000000" in refused.stdout.decode()
     assert checked(overrides={"defaults": {"ingestion": {"rate_limit_bytes": 18000000}}}).returncode == 0

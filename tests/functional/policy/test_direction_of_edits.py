@@ -133,8 +133,8 @@ def test_a_first_wildcard_entry_is_no_throttle(certs, tmp_path, cap, shares_conf
 
 @pytest.mark.parametrize("cap", RETENTION_CAPS)
 def test_a_refused_wildcard_can_be_replaced_by_a_lower_default_or_restored_by_a_rollback(certs, tmp_path, cap):
-    def config(rate):
-        return config_map({"tempo.yaml": tempo_yaml(defaults=entry({RATE: rate, RETENTION: "1200h"}))}, RELEASE, named("quay-config"))
+    def config(rate, retention="1200h"):
+        return config_map({"tempo.yaml": tempo_yaml(defaults=entry({RATE: rate, RETENTION: retention}))}, RELEASE, named("quay-config"))
 
     without_entry = tenants({}, RELEASE, named("quay-runtime"))
     with_wildcard = tenants({"*": entry({RATE: 7, BURST: 2, RETENTION: "1200h"})}, RELEASE, named("quay-runtime"))
@@ -142,7 +142,8 @@ def test_a_refused_wildcard_can_be_replaced_by_a_lower_default_or_restored_by_a_
         cluster.store(config(8), without_entry)
         assert not cluster.write(with_wildcard).is_allowed
         assert cluster.write(config(7)).is_allowed, "the advice of the refusal works"
-        cluster.store(config(8), with_wildcard)
+        cluster.store(config(8, "240h"), with_wildcard)
+        cluster.confirm(cluster.write(without_entry).confirmations)
         assert cluster.write(without_entry).is_allowed
         assert cluster.write(with_wildcard).is_allowed, "the rollback passes"
 

@@ -22,6 +22,7 @@ POLICIES = int(os.environ.get("POLICIES", draws(12, 30)))
 RATE = "ingestion.rate_limit_bytes"
 VERSION = with_labels({"app.kubernetes.io/version": "2.10.8"})
 STORAGE = {"storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": "spans"}}}}
+DEFAULTS = {"ingestion": {"ingestionRateLimitBytes": 1}}  # Tempo's own would break every cap.
 OTHER_EDIT = {CONFIG_MAP: with_labels({"team": "b"}), WORKLOAD: with_container(env=[{"name": "GOGC", "value": "80"}]),
               TEMPO_STACK: with_spec(storageSize="20Gi")}
 
@@ -29,17 +30,19 @@ OTHER_EDIT = {CONFIG_MAP: with_labels({"team": "b"}), WORKLOAD: with_container(e
 def with_retention(kind, days):
     hours = f"{days * 24}h"
     if kind == CONFIG_MAP:
-        return config_map({"tempo.yaml": json.dumps(STORAGE | {"compactor": {"compaction": {"block_retention": hours}}})}, VERSION)
+        settings = {"compactor": {"compaction": {"block_retention": hours}},
+                    "overrides": {"defaults": {"ingestion": {"rate_limit_bytes": 1}}}}
+        return config_map({"tempo.yaml": json.dumps(STORAGE | settings)}, VERSION)
     if kind == WORKLOAD:
         return workload(with_args("-target=compactor", f"-compactor.compaction.compaction.block-retention={hours}"))
-    return tempo_stack(with_spec(retention={"global": {"traces": hours}}))
+    return tempo_stack(with_spec(retention={"global": {"traces": hours}}, limits={"global": DEFAULTS}))
 
 
 def with_rate(kind, rate):
     if kind == CONFIG_MAP:
         entry = {"ingestion": {"rate_limit_bytes": rate, "burst_size_bytes": 100}}
         return config_map({"overrides.yaml": json.dumps({"overrides": {"shop": entry}})}, VERSION)
-    limits = {"perTenant": {"shop": {"ingestion": {"ingestionRateLimitBytes": rate, "ingestionBurstSizeBytes": 100}}}}
+    limits = {"global": DEFAULTS, "perTenant": {"shop": {"ingestion": {"ingestionRateLimitBytes": rate, "ingestionBurstSizeBytes": 100}}}}
     tenants = {"mode": "static", "authentication": [{"tenantName": "shop", "tenantId": "shop"}]}
     return modified(with_retention(kind, 20), with_spec(limits=limits, tenants=tenants))
 

@@ -48,7 +48,7 @@ def codes(response):
 @pytest.mark.parametrize("name", NAMES)
 def test_each_loads_and_warns_only_of_what_it_is_meant_to_turn_off(name, flags, tmp_path):
     done = run("policy", "validate", "--values-dir", tmp_path, FOLDER / f"{name}.yaml")
-    assert (done.returncode, done.stderr) == (0, b"")
+    assert (done.returncode, done.stderr) == (0, b"") and b": valid, " in done.stdout
     warnings = [line for line in done.stdout.decode().splitlines() if line.startswith("warning")]
     assert all(name in ("prometheus-only", "migration-2-to-3") and "weakens the preset" in line for line in warnings)
 
@@ -69,7 +69,6 @@ def test_each_refuses_no_chart_for_what_is_not_its_purpose(name, flags, tmp_path
 def test_prometheus_only_has_the_rules_of_the_default_policy():
     default = yaml.safe_load(run("policy", "default").stdout)
     merged = yaml.safe_load(run("policy", "validate", "--print", FOLDER / "prometheus-only.yaml").stdout)
-    default["services"] = [rule for rule in default["services"] if rule.get("mode") != "off"]
     assert merged.items() >= {**default, "tenants": [], "configs": []}.items()
 
 
@@ -109,7 +108,8 @@ def test_each_keeps_its_promise_and_passes_a_harmless_twin(answer, name):
 
 @pytest.mark.parametrize("name", NAMES)
 def test_each_can_check_a_repository(name, flags):
-    assert run("check", *flags(name), ROOT / "examples/fixed").returncode in (0, 1)
+    done = run("check", *flags(name), ROOT / "examples/fixed")
+    assert done.returncode in (0, 1) and b"1 Tempo installation: " in done.stdout
 
 
 @pytest.mark.parametrize(("name", "key"), [("datadog", "ad.datadoghq.com/endpoints.checks"), ("k8s-monitoring", "k8s.grafana.com/scrape")])

@@ -12,7 +12,7 @@ LIMITED = "limits: [{path: ingestion.rate_limit_bytes, max: 20000000}]"
 
 
 def rules(expand_env, more="", steps=6_000_000):
-    return (f"mode: enforce\ntempo: {{{expand_env and 'expandEnv: ' + expand_env}}}\ntextLimits: {{steps: {steps}}}\n"
+    return (f"mode: enforce\nlossMode: warn\ntempo: {{{expand_env and 'expandEnv: ' + expand_env}}}\ntextLimits: {{steps: {steps}}}\n"
             f"tenants: [{{name: r, selector: {{}}, key: overrides.yaml, format: overrides, {more}}}]\n"
             "configs: [{name: c, selector: {}, key: tempo.yaml, limits: [{path: server.grpc_listen_port, max: 9095}]}]\n")
 
@@ -23,7 +23,7 @@ def answer(new, *arguments, old=None):
 
 
 def config(text):
-    return {**overrides(""), "data": {"tempo.yaml": text}}
+    return {**overrides(""), "data": {"tempo.yaml": text + "overrides: {defaults: {ingestion: {rate_limit_bytes: 1000}}}\n"}}
 
 
 @pytest.mark.parametrize("preset", ["default", "scrape-gossip-ring"])

@@ -80,15 +80,15 @@ def test_keys_replaces_key(policy):
     assert changed["keys"] == ["a.yaml"] and "key" not in changed
 
 
-def test_off_removes_a_rule_and_other_rules_come_last(policy):
+def test_off_removes_a_rule_and_other_rules_follow_all_but_the_fallback(policy):
     file = policy(EXTENDS + "services:\n- {name: mine, selector: {}, annotations: {a: b}}\n- {name: gateway, mode: off}\n")
     inherited = [r["name"] for r in DEFAULT["services"] if r["name"] != "gateway"]
-    assert [r["name"] for r in merged(file)["services"]] == [*inherited, "mine"]
+    assert [r["name"] for r in merged(file)["services"]] == [*inherited[:-1], "mine", "http-port-metrics"]
     assert modes(file)["mine"] == "enforce"
 
 
 @pytest.mark.parametrize("written, tenants, config", [
-    ("", "enforce", "warn"), ("mode: enforce\n", "enforce", "warn"), ("mode: warn\n", "warn", "warn"),
+    ("", "enforce", "enforce"), ("mode: enforce\n", "enforce", "enforce"), ("mode: warn\n", "warn", "warn"),
     ("mode: audit\n", "audit", "audit"), ("mode: off\n", "off", "off"),
     ("mode: audit\nconfigs: [{name: config, ratchet: false}]\n", "audit", "audit"),
     ("mode: audit\nconfigs: [{name: config, mode: enforce}]\n", "audit", "enforce")])

@@ -10,8 +10,8 @@ from support.objects import TEMPO, in_namespace, named, with_annotations, with_l
 from support.program import check_json, run
 from support.without_chart import own_service
 
-RELEASED = "extends: recommended\n"
-TURNED_ON = RELEASED + "services: [{name: http-port-metrics}]\n"
+DEFAULT = "extends: default\n"
+NAMED = DEFAULT + "services: [{name: http-port-metrics}]\n"
 HEADLESS = with_spec(clusterIP="None")
 
 
@@ -28,7 +28,7 @@ def answer(policy):
     return ask
 
 
-@pytest.mark.parametrize("rules", [RELEASED, TURNED_ON])
+@pytest.mark.parametrize("rules", [DEFAULT, NAMED])
 def test_exactly_one_of_the_two_happens_and_only_once(certs, tmp_path, rules):
     ports = [([{"port": 3100}], "3100"), ([{"name": "a", "port": 80, "targetPort": 3200}], "3200"),
              ([{"name": "a", "port": 3100}, {"name": "b", "port": 3200, "targetPort": "web"}], "3200"),
@@ -43,16 +43,16 @@ def test_exactly_one_of_the_two_happens_and_only_once(certs, tmp_path, rules):
                 assert not cluster.write(own_service(form)).warnings
             warnings = cluster.write(labelled(form)).warnings
             annotated = cluster.stored["spans"]["metadata"].get("annotations", {}).get("prometheus.io/port")
-            assert annotated == (number if rules == TURNED_ON and not address else None)
+            assert annotated == (None if address else number)
             if number and not annotated:
                 assert warnings[-1].endswith(f"annotate service spans prometheus.io/scrape=true prometheus.io/port={number}")
-                assert "scrape=false" in warnings[0] and ("{name: http-port-metrics}" in warnings[-1]) == (not address)
+                assert "scrape=false" in warnings[0]
             else:
                 assert not warnings
             assert not cluster.write(labelled(form, with_labels({"edited": "again"}))).warnings
 
 
-@pytest.mark.parametrize("rules", [RELEASED, TURNED_ON])
+@pytest.mark.parametrize("rules", [DEFAULT, NAMED])
 @pytest.mark.parametrize("exception", [
     with_labels({"helm.sh/chart": "tempo-distributed-2.26.2"}),
     with_labels({"helm.sh/chart": "grafana-tempo-5.0.3"}), with_labels({"app.kubernetes.io/managed-by": "tempo-operator"}),
@@ -64,8 +64,8 @@ def test_charts_the_operator_and_opt_outs_get_neither(answer, rules, exception):
 
 def test_an_own_chart_called_tempo_is_treated_like_any_other(answer):
     own, other = (labelled(with_labels({"helm.sh/chart": chart})) for chart in ("tempo-0.1.0", "tracing-0.1.0"))
-    assert annotations_added(answer(TURNED_ON, own, "mutate"))["prometheus.io/port"] == "3200"
-    assert answer(RELEASED, own)["warnings"] == answer(RELEASED, other)["warnings"]
+    assert annotations_added(answer(DEFAULT, own, "mutate"))["prometheus.io/port"] == "3200"
+    assert answer(DEFAULT, own) == answer(DEFAULT, other)
 
 
 @pytest.mark.parametrize("phase", ["mutate", "validate"])
@@ -73,36 +73,53 @@ def test_an_own_chart_called_tempo_is_treated_like_any_other(answer):
 def test_the_rule_changes_nothing_for_grafanas_chart_called_tempo(answer, port, phase):
     """Every release of that chart, from 0.5.0 to 2.2.4, has this name for the port."""
     service = labelled(with_labels({"helm.sh/chart": "tempo-1.24.4"}), with_spec(ports=[{"name": "tempo-prom-metrics", "port": port}]))
-    assert answer(TURNED_ON, service, phase) == answer(RELEASED, service, phase)
+    assert answer(DEFAULT, service, phase) == answer(DEFAULT + "services: [{name: http-port-metrics, mode: 'off'}]", service, phase)
 
 
 @pytest.mark.parametrize("change", [
-    "mode: audit", "services: [{name: component-metrics, mode: 'off'}]", "services: [{name: http-port-metrics, mode: 'off'}]",
-    "services: [{name: component-metrics, skipWhenLabel: {app: spans}}]", "services: [{name: http-port-metrics, namespaces: [other]}]",
+    "mode: audit", "services: [{name: http-port-metrics, mode: 'off'}]",
+    "services: [{name: http-port-metrics, skipWhenLabel: {app: spans}}]", "services: [{name: http-port-metrics, namespaces: [other]}]",
     "suppressions: [{code: service/not-scraped, reason: static jobs}]"])
 def test_a_policy_that_wants_no_annotations_there_is_silent(answer, change):
-    assert "warnings" not in answer(RELEASED + change, labelled())
+    assert "warnings" not in answer(DEFAULT + change, labelled(HEADLESS))
 
 
 def test_the_line_follows_the_mode_of_the_policy(answer):
-    assert "patch" not in answer(TURNED_ON + "mode: audit", labelled(), "mutate")
+    assert "patch" not in answer(DEFAULT + "mode: audit", labelled(), "mutate")
 
 
 def test_the_longest_names_keep_the_command(answer):
-    assert answer(RELEASED, labelled(named("s" * 63), in_namespace("n" * 63)))["warnings"][-1].endswith("port=3200")
+    assert answer(DEFAULT, labelled(HEADLESS, named("s" * 63), in_namespace("n" * 63)))["warnings"][-1].endswith("port=3200")
 
 
-def test_a_released_rule_of_that_name_inherits_nothing(answer):
-    own = RELEASED + "services: [{name: http-port-metrics, selector: {matchLabels: {app: spans}}, annotations: {a: b}}]"
+def test_an_own_rule_of_that_name_inherits_nothing(answer):
+    own = DEFAULT + "services: [{name: http-port-metrics, selector: {matchLabels: {app: spans}}, annotations: {a: b}}]"
     assert set(annotations_added(answer(own, own_service(HEADLESS), "mutate"))) == {"a"}
-    assert "patch" not in answer(RELEASED + "configs: [{name: http-port-metrics, names: [a], key: b}]", labelled(), "mutate")
+    assert "patch" not in answer(DEFAULT + "configs: [{name: http-port-metrics, names: [a], key: b}]", labelled(), "mutate")
+
+
+OWN_RULE = "- {name: mine, selector: {matchLabels: {app: spans}}, annotations: {%s}}\n"
+
+
+@pytest.mark.parametrize(("rules", "key", "value"), [
+    ("services:\n" + OWN_RULE % "prometheus.io/scrape: 'false'", "prometheus.io/scrape", "false"),
+    ("services:\n" + OWN_RULE % "prometheus.io/port: '9400'", "prometheus.io/port", "9400"),
+    ("commonAnnotations: {prometheus.io/path: /stats}\nservices:\n" + OWN_RULE % "", "prometheus.io/path", "/stats"),
+    ("commonAnnotations: {prometheus.io/path: /stats, prometheus.io/port: '9400', prometheus.io/scrape: 'true'}\n",
+     "prometheus.io/port", "9400"),
+    ("services:\n" + OWN_RULE % "prometheus.io/path: /stats" + "- {name: http-port-metrics, annotations: {prometheus.io/path: /named}}\n",
+     "prometheus.io/path", "/named"),
+], ids=["opt-out", "port", "common path", "only common values", "named"])
+def test_the_rule_displaces_no_value_of_the_policy(answer, policy, rules, key, value):
+    assert annotations_added(answer(DEFAULT + rules, labelled(), "mutate"))[key] == value
+    assert "'http-port-metrics' can both match" not in run("policy", "validate", policy(DEFAULT + rules)).stdout.decode()
 
 
 def test_check_has_the_same_cure_and_leads_to_no_other_port():
     def left_out(service):
         return check_json("-", stdin=json.dumps(service))[1]["unselectedServices"][0]
 
-    assert left_out(labelled())["hint"].endswith("prometheus.io/port=3200")
+    assert left_out(labelled(HEADLESS))["hint"].endswith("prometheus.io/port=3200")
     assert "http-metrics" not in str(left_out(labelled(with_spec(ports=[{"name": "otlp", "port": 4317}]))))
 
 

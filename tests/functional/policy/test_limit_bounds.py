@@ -48,12 +48,12 @@ def test_a_removed_tenant_is_held_against_the_defaults_beside_it(tmp_path):
     assert warnings_with("overrides: {defaults: {ingestion: {rate_limit_bytes: 4000000}}}") == []
 
 
-@pytest.mark.parametrize(("limit", "entries", "defaults", "warns"), [
+@pytest.mark.parametrize(("limit", "entries", "defaults", "breaks"), [
     ({}, ["maps", "mail"], None, True), ({}, ["maps"], rate(9), True),
     ({}, ["maps"], rate(8), False), ({}, ["*"], None, False), ({"tenants": ["maps"]}, ["maps"], None, False),
 ])
-def test_tenants_without_an_entry_are_compared_with_a_general_limit(tmp_path, limit, entries, defaults, warns):
+def test_tenants_without_an_entry_are_compared_with_a_general_limit(tmp_path, limit, entries, defaults, breaks):
     policy = with_rule(tmp_path, limits=[{"path": RATE, "max": "8MB", **limit}])
     code, report = check_json("-", "--policy", policy.file, stdin=both_files({name: rate(1) for name in entries}, defaults))
     hints = [one["hint"] for one in report["results"][0]["findings"] if one["code"] == "configmap/defaults-above-limit"]
-    assert code == 0 and hints == [f"set 'overrides.defaults.{RATE}' to 8000000"] * warns
+    assert code == breaks and hints == [f"set 'overrides.defaults.{RATE}' to 8000000"] * breaks

@@ -9,6 +9,7 @@ from support.writes import Policy, rate, tenants
 SERIES = {"path": "metrics_generator.max_active_series", "max": 900}
 TRACES = {"path": "ingestion.max_global_traces_per_user", "max": 900}
 STACK = tempo_stack(with_spec(
+    extraConfig={"tempo": {"overrides": {"max_global_traces_per_user": 900}}},
     tenants={"mode": "static", "authentication": [{"tenantName": "mail", "tenantId": "mail"}]},
     limits={"perTenant": {"mail": {"ingestion": {"ingestionRateLimitBytes": 4000000, "ingestionBurstSizeBytes": 4000000}}}}))
 

@@ -80,24 +80,26 @@ EXCEPTION = {"path": RATE, "max": "90MB", "tenants": ["billing"]}
     ({"configs": [{"name": "config", "skipWhenLabel": {"team": "a"}}]}, "unguarded: tempo.yaml in the ConfigMaps that"),
     ({"configs": [{"name": "config", "operations": ["CREATE"]}]}, "all operations but CREATE"),
     ({"severity": {"change/loses-traces": "warning"}}, "unguarded: updates that lose traces"),
-    ({"strictUpdates": False}, "unguarded: restarts"),
+    ({"operatorMode": "warn"}, "unguarded: TempoStacks"),
+    ({"strictUpdates": True}, None),
+    ({"strictUpdates": False}, "strictUpdates has no effect"),
     ({"recognize": {"charts": ["tempo", "grafana-tempo"]}}, "releases of tempo-distributed"),
     ({"suppressions": [{"code": "overrides/no-rate-limit", "namespaces": [], "reason": "none left"}]}, "for all namespaces"),
     ({"tenants": [{"name": "overrides", "limits": [{"path": RATE, "max": 1}, EXCEPTION | {"until": "2020-01-01"}]}]}, "expired after"),
     ({"tenants": [{"name": "overrides", "limits": [{"path": RATE, "max": 1, "namespaces": ["a"], "mode": "audit"}]}]}, None),
     ({"mode": "audit", "workloadMode": "audit"}, None),
-], ids=range(11))
+], ids=range(13))
 def test_less_protection_gets_a_warning(policy, keys, words):
     done = run("policy", "validate", policy(text_of(**keys)))
     warnings = re.findall(r"warning: .*", done.stdout.decode())
     assert done.returncode == 0 and [words in one for one in warnings] == [True] * bool(words), warnings
 
 
-@pytest.mark.parametrize(("preset", "setting", "level"), [
-    ("recommended", "namespaces: [lab]", "warning"), ("default", "namespaces: [lab]", "note"), ("default", "mode: audit", "warning")])
-def test_what_is_unguarded_is_named_under_each_preset(policy, preset, setting, level):
+@pytest.mark.parametrize("preset", ["default", "recommended", "scrape-gossip-ring"])
+@pytest.mark.parametrize("setting", ["namespaces: [lab]", "mode: audit"])
+def test_what_is_unguarded_is_named_under_each_preset(policy, preset, setting):
     done = run("policy", "validate", policy(f"extends: {preset}\ntenants: [{{name: overrides, {setting}}}]\n"))
-    assert re.findall(r"(?m)^(\w+): .*unguarded: overrides.yaml", done.stdout.decode()) == [level]
+    assert re.findall(r"(?m)^(\w+): .*unguarded: overrides.yaml", done.stdout.decode()) == ["warning"]
 
 
 def test_a_size_in_another_spelling_gets_one_that_loads(policy):

@@ -30,7 +30,7 @@ def check(request, tmp_path):
     def checked(text, change):
         (tmp_path / "tempo.yaml").write_text(form(text + STORAGE))
         (tmp_path / "policy.yaml").write_text("apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\n" + change)
-        code, report = check_json(*flags, tmp_path / "tempo.yaml", "--policy", tmp_path / "policy.yaml")
+        code, report = check_json(*flags, "--fail-on=error", tmp_path / "tempo.yaml", "--policy", tmp_path / "policy.yaml")
         return code, report["results"][-1], report["summary"]
 
     return checked

@@ -60,7 +60,8 @@ def test_no_tests_are_an_error(tested):
 
 def test_an_object_is_a_file_beside_the_tests(tested, tmp_path):
     (tmp_path / "fast.yaml").write_text(yaml.safe_dump(FAST))
-    assert tested(REFUSED | {"object": "fast.yaml"})[0] == 0
+    code, text = tested(REFUSED | {"object": "fast.yaml"})
+    assert code == 0 and "1 passed, 0 failed" in text
 
 
 def test_a_writer_has_groups(tested):
@@ -83,7 +84,8 @@ def test_the_values_decide_whether_config_maps_are_read(tested):
 def test_only_an_added_annotation_follows_the_port(tested, stored, expected):
     old, new = (service(with_annotations({"prometheus.io/port": stored}), with_spec(ports=[{"name": "http-metrics", "port": port}]))
                 for port in (4100, 4200))
-    assert tested({"oldObject": old, "object": new, "annotations": {"prometheus.io/port": expected}})[0] == 0
+    code, text = tested({"oldObject": old, "object": new, "annotations": {"prometheus.io/port": expected}})
+    assert code == 0 and "1 passed, 0 failed" in text
 
 
 @pytest.mark.parametrize(("write", "reason"), [

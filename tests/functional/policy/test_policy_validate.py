@@ -21,7 +21,7 @@ FROZEN = {"deleteProtection": True, "changes": {"immutable": ["ingestion"]}, "li
 def validated(policy):
     def validate(rules, *flags):
         done = run("policy", "validate", *flags, policy(f"extends: default\n{rules}\n"))
-        assert done.returncode == 0, done.stdout
+        assert done.returncode == 0 and b": valid, " in done.stdout, done.stdout
         return done.stdout.decode()
 
     return validate
@@ -73,10 +73,10 @@ def test_an_empty_list_that_may_mean_all_or_none_does_not_load(policy):
 
 
 @pytest.mark.parametrize(("rules", "rows"), [
-    ("", {("losses: warn", "all"), ("rollouts/operator: warn", "all"), ("rollouts/workloads: enforce", "all")}),
+    ("", {("losses: enforce", "all"), ("rollouts/operator: enforce", "all"), ("rollouts/workloads: enforce", "all")}),
     ("mode: audit\nretention: [{max: 9d}]\ntenants: [{name: overrides, mode: enforce, namespaces: [lab]}]",
      {("tenants/overrides: enforce", "lab"), ("retention: enforce", "all"), ("configs/config: audit", "all")}),
-    ("severity: {change/loses-traces: error}\nretention: [{max: 9d, namespaces: ['eu-*', kube-system]}]\n"
+    ("retention: [{max: 9d, namespaces: ['eu-*', kube-system]}]\n"
      "namespaceModes: [{namespaces: [eu-1], mode: enforce}, {namespaces: ['*'], mode: audit}]",
      {("losses: enforce", "eu-1"), ("losses: audit", "all others"), ("retention: audit", "other eu-*"), ("retention: off", "kube-system")}),
 ])
@@ -173,7 +173,8 @@ def test_a_key_of_the_policy_beside_policy_is_named_with_its_line(tmp_path):
 
 
 def test_the_defaults_of_the_chart_get_no_warning():
-    assert b"warning" not in run("policy", "validate", ROOT / "charts/tempo-admission/values.yaml").stdout
+    printed = run("policy", "validate", ROOT / "charts/tempo-admission/values.yaml").stdout
+    assert b": valid, " in printed and b"warning" not in printed
 
 
 RULES = [(f"services: [{{{TEAM}, exact: true}}]", "service/different-value", "a Service with another value",

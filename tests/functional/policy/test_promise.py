@@ -62,7 +62,7 @@ def webhooks(serve, policy):
     def each(draw_policy):
         for seed in range(POLICIES):
             draw = random.Random(seed)
-            rules = {"mode": "enforce", **draw_policy(draw)}
+            rules = {"mode": "enforce", "lossMode": "warn", **draw_policy(draw)}
             with serve("--policy", policy(yaml.safe_dump(rules))) as server:
                 yield draw, rules, Webhook(server)
     return each

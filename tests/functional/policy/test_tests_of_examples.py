@@ -13,7 +13,7 @@ EXAMPLES = sorted(file.stem for file in FOLDER.glob("*.yaml"))
 BOUNDS = ("max", "percent", "maxLifetimeDays")
 # These change no verdict and no patch: they repeat a default, narrow the highest cap, or decide only which warnings there are.
 WITHOUT_VERDICT = {
-    "federal": {"without configs.0.mode", "without tenants.1.declared.adminPolicies", "without tenants.1.declared.wildcardPolicies"},
+    "federal": {"without tenants.1.declared.adminPolicies", "without tenants.1.declared.wildcardPolicies"},
     "migration-2-to-3": {"without tempo", "without tempo.version"},
 }
 

@@ -18,7 +18,9 @@ def printed(*arguments):
     """The two configurations, mutating first."""
     done = run("policy", "webhooks", *arguments)
     assert done.returncode == 0, done.stderr.decode()
-    return fast_yaml.load_all(done.stdout.decode())
+    configurations = fast_yaml.load_all(done.stdout.decode())
+    assert configurations
+    return configurations
 
 
 def shipped():
@@ -43,7 +45,7 @@ def test_the_manifests_are_those_of_their_own_policy():
 
 
 def test_the_overlays_change_failure_policies_alone():
-    patch = yaml.safe_load((MANIFESTS / "overlays" / "enforce" / "fail-closed-for-tenants.yaml").read_text())
+    patch = yaml.safe_load((MANIFESTS / "overlays" / "enforce" / "fail-closed.yaml").read_text())
     closed = [w["name"] for w in printed("--fail-closed")[1]["webhooks"] if w["failurePolicy"] == "Fail"]
     assert [w["name"] for w in patch["webhooks"]] == closed
     assert all(set(w) == {"name", "failurePolicy"} for w in patch["webhooks"])
@@ -56,9 +58,10 @@ def test_it_fails_open_unless_asked_otherwise_and_services_always_do():
     assert {w["failurePolicy"] for w in mutating["webhooks"]} == {"Ignore"}
     assert {w["name"]: w["failurePolicy"] for w in validating["webhooks"]} == {
         "services.tempo-admission.io": "Ignore", "overrides.tempo-admission.io": "Fail",
-        "tenants.tempo-admission.io": "Fail", "config.tempo-admission.io": "Ignore",
+        "tenants.tempo-admission.io": "Fail", "config.tempo-admission.io": "Fail",
+        "config-secrets.tempo-admission.io": "Fail", "config-secrets-by-chart.tempo-admission.io": "Fail",
         "services-by-chart.tempo-admission.io": "Ignore", "overrides-by-chart.tempo-admission.io": "Fail",
-        "config-by-chart.tempo-admission.io": "Ignore", "unlabelled.tempo-admission.io": "Ignore",
+        "config-by-chart.tempo-admission.io": "Fail", "unlabelled.tempo-admission.io": "Ignore",
         "workloads.tempo-admission.io": "Ignore", "workloads-by-chart.tempo-admission.io": "Ignore",
         "operator.tempo-admission.io": "Ignore"}
 
@@ -167,14 +170,14 @@ def test_a_rule_is_named_only_with_the_phases_that_miss_it(policy, tmp_path):
 
 def test_a_missing_webhook_is_named(tmp_path):
     configurations = printed()
-    configurations[1]["webhooks"].pop(7)
+    configurations[1]["webhooks"].pop(9)
     done = run("policy", "validate", "--webhooks", write(tmp_path / "registered.yaml", configurations), "preset:default")
     assert b"tenants/overrides, configs/config (validate): webhook 'unlabelled.tempo-admission.io' is missing" in done.stdout
 
 
 def test_a_registration_from_before_workloads_were_sent_works_and_is_reported(serve, tmp_path):
     configurations = printed()
-    del configurations[1]["webhooks"][8:]
+    del configurations[1]["webhooks"][10:]
     assert not any(w["name"].startswith(("workloads", "operator")) for c in configurations for w in c["webhooks"])
     registered = write(tmp_path / "registered.yaml", configurations)
     done = run("policy", "validate", "--webhooks", registered, "preset:default")
@@ -186,17 +189,38 @@ def test_a_registration_from_before_workloads_were_sent_works_and_is_reported(se
 
 @pytest.mark.parametrize("change, left", [
     ("workloadMode: \"off\"", ["operator"]), ("operatorMode: \"off\"", ["workloads", "workloads-by-chart"]),
-    ("configs: [{name: config, mode: \"off\"}]", []), ("recognize: {charts: []}", ["workloads", "operator"])])
+    ("configs: [{name: config, mode: \"off\"}]", ["operator"]),
+    ("configs: [{name: config, mode: \"off\"}]\ntenants: [{name: overrides, mode: \"off\"}]", []),
+    ("recognize: {charts: []}", ["workloads", "operator"])])
 def test_what_runs_tempo_is_sent_only_if_it_is_judged(policy, change, left):
     validating = printed("--policy", policy(f"extends: default\n{change}\n"))[1]["webhooks"]
     assert [w["name"].split(".")[0] for w in validating if w["rules"][0]["apiGroups"] != [""]] == left
+
+
+@pytest.mark.parametrize("change", ["", "configs: [{name: config, namespaces: [tracing]}]"], ids=["built in", "narrowed"])
+def test_a_registration_without_the_webhook_for_secrets_works_and_is_reported(serve, policy, tmp_path, change):
+    file = policy(f"extends: default\n{change}\n")
+    configurations = printed("--policy", file)
+    configurations[1]["webhooks"] = [w for w in configurations[1]["webhooks"] if w["rules"][0]["resources"] != ["secrets"]]
+    registered = write(tmp_path / "registered.yaml", configurations)
+    done = run("policy", "validate", "--webhooks", registered, file)
+    assert done.returncode == 0 and b"secrets.tempo-admission.io" in done.stdout.partition(b"which are missing: ")[2]
+    server = serve("--policy", file, "--webhooks", registered, "--own-namespace", "tempo-admission")
+    wait_until(lambda: server.metric(RULES) == 1, "the rule is counted")
+
+
+def test_a_webhook_for_secrets_that_sends_too_little_is_found(tmp_path):
+    configurations = printed()
+    NARROWER["label"](configurations[1]["webhooks"][4])
+    done = run("policy", "validate", "--webhooks", write(tmp_path / "registered.yaml", configurations), "preset:default")
+    assert done.returncode == 1 and b"config-secrets.tempo-admission.io" in done.stdout
 
 
 def test_a_list_from_kubectl_is_read_too(tmp_path):
     listed = tmp_path / "registered.json"
     listed.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": printed()}))
     done = run("policy", "validate", "--webhooks", listed, MANIFESTS / "base" / "policy.yaml")
-    assert done.returncode == 0, done.stdout.decode()
+    assert done.returncode == 0 and b"sends everything that the policy judges" in done.stdout, done.stdout.decode()
 
 
 @pytest.mark.parametrize("content", ["", "a: [", "kind: ConfigMap\napiVersion: v1\n"])
@@ -222,7 +246,7 @@ NARROWER = {
 }
 
 
-@pytest.mark.parametrize("index", range(8))
+@pytest.mark.parametrize("index", [0, 1, 2, 3, 5, 6, 7, 9])  # The others may be missing.
 @pytest.mark.parametrize("change", NARROWER)
 def test_a_narrower_webhook_is_found(tmp_path, change, index):
     configurations = printed()
@@ -251,7 +275,7 @@ def test_a_wider_webhook_is_good(tmp_path, change):
             WIDER[change](webhook)
     registered = write(tmp_path / "registered.yaml", configurations)
     done = run("policy", "validate", "--webhooks", registered, MANIFESTS / "base" / "policy.yaml")
-    assert done.returncode == 0, done.stdout.decode()
+    assert done.returncode == 0 and b"sends everything that the policy judges" in done.stdout, done.stdout.decode()
 
 
 BEYOND = "tempo_admission_reloads_beyond_webhooks_total"

@@ -48,9 +48,10 @@ def test_a_rule_that_an_annotation_skips_is_named(tmp_path):
     ([], True), ([with_annotations({"prometheus.io/scrape": "true"})], False),
     ([with_metadata(labels=TEMPO | {"app.kubernetes.io/component": "gateway"})], False)])
 def test_a_rule_of_ones_own_does_not_hide_why_a_service_is_not_scraped(tmp_path, modifiers, is_explained):
-    report = checked(rules(tmp_path, {DESK: "north"}), service(with_spec(ports=[{"name": "web", "port": 3200}]), *modifiers))
+    headless = service(with_spec(ports=[{"name": "web", "port": 3200}], clusterIP="None"), *modifiers)
+    report = checked(rules(tmp_path, {DESK: "north"}), headless)
     assert DESK in report and ("no annotations for Prometheus" in report) == is_explained
-    assert ("is not named http-metrics" in report) == is_explained
+    assert ("it is headless" in report) == is_explained
 
 
 def test_a_deprecated_key_of_a_rule_is_reported_with_the_policy_alone(tmp_path):
@@ -60,8 +61,8 @@ def test_a_deprecated_key_of_a_rule_is_reported_with_the_policy_alone(tmp_path):
 
 
 @pytest.mark.parametrize(("text", "written", "reason"), [
-    ("", service(with_spec(ports=[{"name": "web", "port": 3200}])),
-     "it gets no annotations for Prometheus, because its port 3200 is not named http-metrics"),
+    ("", service(with_spec(ports=[{"name": "web", "port": 3200}], clusterIP="None")),
+     "it gets no annotations for Prometheus, because it is headless"),
     ("", service(in_namespace("kube-system")), "the policy exempts this namespace or user"),
     ("services: [{name: component-metrics, mode: 'off'}]", service(), "rule 'component-metrics' is off"),
     ("services: [{name: component-metrics, namespaces: [prod]}]", service(), "rule 'component-metrics' is for other namespaces"),

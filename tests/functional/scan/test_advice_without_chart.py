@@ -36,9 +36,9 @@ def test_every_format_for_people_has_all_steps(api, under, report_format):
 
 
 def test_the_printed_rules_repeat_the_demands_and_guard_only_their_files(api, under):
-    rules = printed_rules(api.scan(*under(extends="default")).stdout.decode())
+    rules = printed_rules(api.scan(*under(configs=[{"name": "config", "mode": "warn"}])).stdout.decode())
     assert (rules["configs"][0]["mode"], rules["tenants"][0]["limits"], rules["tenants"][0]["maxTenants"]) == ("warn", [CAP], 9)
-    flags = under(extends="default", configs=rules["configs"], tenants=RULES["tenants"] + rules["tenants"])
+    flags = under(configs=rules["configs"], tenants=RULES["tenants"] + rules["tenants"])
     assert b"warning:" not in run("policy", "validate", flags[1]).stdout
     api.store(own_workload(with_labels(TEMPO)))
     assert report_of(api, *flags)["namespaces"][0]["ready"]  # The Service still lacks the label.

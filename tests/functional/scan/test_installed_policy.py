@@ -64,10 +64,11 @@ def test_a_value_from_the_webhooks_secret_is_not_called_different(api):
 def test_a_scan_shows_what_it_would_add_and_why_it_leaves_a_service_alone(api):
     odd = querier("odd")
     odd["spec"]["ports"][0]["name"] = "web"
+    odd["spec"]["clusterIP"] = "None"
     api.store(querier(), odd, *webhook("system", "commonAnnotations: {team: tracing, token: {fromFile: token}}"))
     said = api.scan("--policy", "installed").stdout.decode()
     assert "team=tracing, token=<from file token> on querier" in " ".join(said.split())
-    assert "/odd: it gets no annotations for Prometheus, because its port 3200 is not named http-metrics" in said
+    assert "/odd: it gets no annotations for Prometheus, because it is headless" in said
 
 
 def test_an_exact_value_is_read_from_that_secret_or_the_scan_says_why_not(api):

@@ -34,7 +34,7 @@ def printed(api, *flags):
 
 @pytest.mark.parametrize("form", ["text", "markdown"])
 @pytest.mark.parametrize(("mode", "source", "must_wait"), [
-    ("enforce", "installed", False), ("audit", "installed", True), ("enforce", "preset:default", True)])
+    ("enforce", "installed", False), ("audit", "installed", True), ("enforce", "preset:scrape-gossip-ring", True)])
 def test_one_command_serves_all_releases(api, form, mode, source, must_wait):
     install(api, mode)
     api.store(*services(13), *services(2, "lab"))

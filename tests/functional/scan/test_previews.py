@@ -40,7 +40,6 @@ def test_a_real_problem_comes_first_and_gets_no(api, with_cap, objects, cause):
     assert verdict["answer"] == "no" and cause in verdict["reasons"][0]
 
 
-def test_only_a_scan_without_a_policy_is_sent_to_the_installed_one(api):
-    bare, named = (report_of(api, *flags)["verdict"] for flags in ((), ("--policy", "preset:default")))
-    assert bare["answer"] == "not known" and "Scan with --policy installed" in bare["reasons"][0]
-    assert named["reasons"][0] == HARMLESS
+def test_the_built_in_policy_is_a_preview_only_if_it_is_named(api):
+    bare, named = (report_of(api, *flags) for flags in ((), ("--policy", "preset:default")))
+    assert (bare["policy"]["installed"], named["verdict"]["reasons"][0]) == ("same", HARMLESS)

@@ -100,20 +100,14 @@ def test_another_error_is_no_test_and_leaves_the_rows(api, fault):
     assert "Every namespace is ready." in report_of(api, INSTALLED)["verdict"]["reasons"]
 
 
-@pytest.mark.parametrize(("image", "label", "result"), [
-    ("guard:0.3.0", "0.4.0", "not tested"), ("guard:v0.10.1", "", "does not answer"), ("hub:5000/guard@sha256:00", "0.3.0", "not tested"),
-    ("guard:nightly", "0.4.0", "does not answer"), ("guard:nightly", "", "not tested")])
-def test_silence_counts_only_from_a_version_that_knows_the_probe(api, image, label, result):
+@pytest.mark.parametrize("rollout", [{}, {"observedGeneration": 2, "replicas": 3, "updatedReplicas": 1}], ids=["settled", "rolling"])
+@pytest.mark.parametrize("image", ["guard:0.7.0", "guard:git-5f3a9c1", "hub:5000/guard@sha256:00", "guard"])
+def test_no_namespace_is_ready_if_the_webhook_is_silent_whatever_its_image_is_called(api, image, rollout):
     deployment_of(api)["spec"]["template"]["spec"]["containers"][0]["image"] = image
-    deployment_of(api)["metadata"]["labels"] = {"app.kubernetes.io/version": label}
+    deployment_of(api)["metadata"]["labels"] = {}
+    deployment_of(api)["status"] |= rollout
     api.on_dry_run = SILENCE
-    assert outcome(api)[0] == result
-
-
-def test_silence_during_a_rollout_may_be_that_of_an_earlier_version(api):
-    deployment_of(api)["status"] |= {"observedGeneration": 2, "replicas": 3, "updatedReplicas": 1}
-    api.on_dry_run = SILENCE
-    assert outcome(api) == ("not tested", "no", [True])
+    assert outcome(api) == ("does not answer", "no", [False])
 
 
 @pytest.mark.parametrize(("rollout", "mode_of_pod", "may_enforce"), [

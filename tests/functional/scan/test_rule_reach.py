@@ -2,13 +2,14 @@
 
 import json
 import random
+import subprocess
 
 import pytest
 import yaml
 from fake_api_server import FakeApiServer
 from stored_objects import codes, report_of
 from support.objects import TEMPO, config_map, in_namespace, service, tempo_stack, with_labels, with_metadata, with_spec
-from support.program import run
+from support.program import BINARY, is_sanitized, run
 from support.without_chart import CONFIG
 
 RATE = {"path": "ingestion.rate_limit_bytes", "max": "40MB"}
@@ -130,3 +131,17 @@ def test_check_names_the_rules_that_miss_a_single_service(under):
     assert b"rule 'pager' needs the label app.kubernetes.io/component: Querier; did you mean 'querier'?" in printed(service())
     assert b"rule 'pager'" not in printed(service(with_labels({"app.kubernetes.io/component": "Querier"})))
     assert b"rule 'pager'" not in printed(service(), service(in_namespace("lab")))
+
+
+@pytest.mark.skipif(is_sanitized(), reason="a sanitizer keeps what was freed")
+def test_limits_that_miss_their_tenants_add_little_memory_and_still_find_similar_names(api, under):
+    api.store(*(tenants_in(f"zone-{zone}", *(f"zone-{zone}-group-{n}" for n in range(200))) for zone in range(20)))
+
+    def scan(*more):
+        command = ["time", "--format=%M", BINARY, "scan", *api.flags, *under(limits(RATE, *more))]
+        done = subprocess.run(command, capture_output=True, text=True, check=True)
+        return done.stdout, int(done.stderr)
+
+    _, plain_kib = scan()
+    report, kib = scan(*(RATE | {"tenants": [f"zone-{n % 20}-gruop-{n}"]} for n in range(60)))
+    assert "'zone-0-group-0'?" in report and kib < 1.2 * plain_kib

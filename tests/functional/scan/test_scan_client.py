@@ -191,8 +191,8 @@ def test_a_token_from_a_pipe_serves_every_request_of_every_scan(api, tmp_path):
 
 def test_a_redirect_is_not_followed(api):
     api.faults["deployments"] = [status(307, BODY, Location=f"https://127.0.0.1:{api.port}/elsewhere")]
-    assert "redirects are not followed" in failure(api.scan())
-    assert len(api.requests) == 1
+    assert "redirects are not followed" in failure(api.scan("--policy=preset:default"))
+    assert len(api.asked("deployments")) == 1 and not api.asked("elsewhere")
 
 
 def test_a_certificate_of_another_ca_gets_no_request(api, tmp_path):

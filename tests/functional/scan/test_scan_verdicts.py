@@ -143,8 +143,8 @@ def test_a_file_that_may_be_elsewhere_is_listed_as_not_judged(api, volume):
 def test_the_examples_of_the_page(api, code, example):
     section = (ROOT / "docs/findings/scan.md").read_text().split(f"### {code}\n")[1]
     api.store(*yaml.safe_load_all(section.split(f"{example}:\n\n```yaml\n")[1].split("```")[0]))
-    causes = ["declared/unknown-policy"] if code == "scan/not-restorable" else []
-    assert codes(report_of(api)) == ([*causes, code] if example == "Bad" else [])
+    others = {"scan/not-restorable": ["declared/unknown-policy"], "scan/unguarded": [code]}.get(code, [])  # one for each file
+    assert codes(report_of(api)) == ([*others, code] if example == "Bad" else [])
 
 
 @pytest.mark.parametrize(("flags", "has_condition"), [([], True), (["--webhook-mode", "audit"], True),
@@ -160,7 +160,8 @@ def test_a_stale_port_is_to_be_removed_only_if_the_webhook_puts_it_back(api, fla
 @pytest.mark.parametrize("limit", ["ingestion_rate", "ingestion_rate_mb"])
 def test_the_tenants_of_mimir_and_loki_are_not_listed(api, limit):
     api.store(runtime(f"overrides:\n  team-a:\n    {limit}: 10\n", {}))
-    assert api.scan("--fail-on", "not-judged").returncode == 0
+    done = api.scan("--fail-on", "not-judged")
+    assert done.returncode == 0 and b"Checked 0 objects" in done.stdout and api.asked("configmaps")
 
 
 @pytest.mark.parametrize(("text", "is_judged"), [("apiVersion: 1\ndatasources: [{name: Tempo, type: tempo}]\n", False),

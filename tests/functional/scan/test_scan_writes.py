@@ -43,7 +43,9 @@ def api(certs, tmp_path):
 
 def writes_of_scan(api, *flags):
     api.writes.clear()
-    api.scan(*flags)
+    api.requests.clear()
+    done = api.scan(*flags)
+    assert api.asked("services"), done.stderr
     return api.writes
 
 
@@ -102,10 +104,17 @@ def test_a_service_that_stays_unpatched_is_not_hammered(api, tmp_path):
 
 @pytest.mark.parametrize(("rules", "flags"), [
     ("", ["--webhook-mode=warn"]), ("", ["--mode=audit"]), ("namespaceModes: [{namespaces: [tempo], mode: warn}]", []),
-    ("", ['--object-selector={"matchLabels": {"a": "b"}}']), ("", ["--skip-service-monitors"]), ("", ["--upgrade=3.0"])])
-def test_no_service_is_written_unless_the_webhook_enforces_and_all_is_known(api, policy, rules, flags):
+    ("", ['--object-selector={"matchLabels": {"a": "b"}}'])])
+def test_no_service_is_written_unless_the_webhook_enforces(api, policy, rules, flags):
     api.store(querier())
     assert writes_of_scan(api, "--annotate", "--policy", policy(f"extends: default\n{rules}\n"), *flags) == []
+
+
+@pytest.mark.parametrize("flag", ["--skip-service-monitors", "--upgrade=3.0"])
+def test_annotate_is_refused_with_a_flag_that_could_make_it_wrong(api, flag):
+    api.store(querier())
+    done = api.scan("--annotate", flag)
+    assert (done.returncode, api.writes) == (2, []) and b"leave out" in done.stderr
 
 
 @pytest.mark.parametrize("objects", [[querier(), monitor("all", TEMPO)],

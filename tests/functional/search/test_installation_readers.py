@@ -226,7 +226,9 @@ def test_an_edit_that_is_right_for_every_tempo_is_made(tmp_path):
 
 def test_fix_does_not_edit_for_a_version_that_the_overlay_replaces(tmp_path):
     files = overlay("prod", BASE | {"d.yaml": deployment(container(NEW))}, images=[{"name": "grafana/tempo", "newTag": "2.9.0"}])
-    assert (run(tmp_path, files, "--fix", ".").returncode, (tmp_path / "base/main.yaml").read_text()) == (0, OLD)
+    done = run(tmp_path, files, "--fix", ".")
+    assert "Tempo 2.9.0 at prod/" in done.stdout
+    assert (done.returncode, (tmp_path / "base/main.yaml").read_text()) == (0, OLD)
 
 
 def test_check_names_every_file_that_fix_would_edit(tmp_path):

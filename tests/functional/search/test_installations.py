@@ -142,7 +142,7 @@ def test_the_layer_that_wins_is_judged_and_the_other_is_not(tmp_path, name):
     wrong = Report(tmp_path / "wrong", WINNERS[name]("15MB", 1000))
     assert (wrong.errors, wrong.complete) == ([name[name.index("(") + 1:-1] + " overrides/wrong-type"], [True])
     right = Report(tmp_path / "right", WINNERS[name](1000, "15MB"))
-    assert (right.code, right.errors, right.gaps, right.complete) == (0, [], [], [True])
+    assert (right.failures, right.errors, right.gaps, right.complete) == ([], [], [], [True])
 
 
 STRINGS = {
@@ -218,7 +218,7 @@ TOGETHER = {
 @pytest.mark.parametrize("files", TOGETHER.values(), ids=TOGETHER)
 def test_layers_that_are_deployed_together_are_one_installation(tmp_path, files):
     report = Report(tmp_path, files)
-    assert (report.code, report.errors, report.complete) == (0, [], [True])
+    assert (report.failures, report.errors, report.gaps, report.complete) == ([], [], [], [True])
 
 
 TURNED_OFF = {
@@ -270,7 +270,7 @@ def test_the_version_is_the_one_that_helm_would_install(tmp_path, version, files
 
 def test_a_chart_that_is_older_than_the_table_gets_no_invented_version(tmp_path):
     done = run(tmp_path, {"r.yaml": flux("1.4.8", values={"tempo": {"image": {"tag": "2.1.1"}}})}, ".")
-    assert (done.returncode, "2.3" in done.stdout) == (0, False), done.stdout
+    assert (done.returncode, "Tempo 2.1.1 at" in done.stdout, "2.3" in done.stdout) == (0, True, False), done.stdout
 
 
 BUNDLES = {
@@ -318,7 +318,8 @@ COLUMNS = {"storage": {"trace": {"block": {"dedicated_columns": [{"name": "team"
     {"Chart.yaml": {"apiVersion": "v2", "name": "tempo-distributed", "version": "1.61.3"}, "values.yaml": GOOD, "ci/more.yaml": COLUMNS},
     {"a.yaml": argo(valueFiles=["$git/ci/v.yaml"]), "ci/v.yaml": GOOD, "ci/more.yaml": COLUMNS}], ids=["chart", "release"])
 def test_a_file_with_only_storage_among_values_is_not_a_tempo_yaml(tmp_path, files):
-    assert run(tmp_path, files, "--fix", ".").returncode == 0
+    done = run(tmp_path, files, "--fix", "--fail-on=error", ".")
+    assert done.returncode == 0 and ": 0 errors" in done.stdout
     assert (tmp_path / "ci/more.yaml").read_text() == text(COLUMNS)
 
 

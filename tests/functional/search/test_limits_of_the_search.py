@@ -1,7 +1,10 @@
 """What a search cannot follow or read to its end is never taken for clean, or for absent."""
 
+import subprocess
+
 import pytest
 from repositories import CONFIG, GOOD, OLD, TYPO, Report, config_map, deployer, deployment, flux, flux_patch, run, terraform, text
+from support.program import BINARY, is_sanitized
 
 NEWER = [{"name": "grafana/tempo", "newTag": "3.0.3"}]
 
@@ -24,6 +27,27 @@ def test_kustomizations_beyond_the_limit_leave_a_gap_at_the_top_and_one_partial_
     report = Report(tmp_path, stack(levels, OLD))
     assert (report.code, report.complete) == (1, [False])
     assert "0/kustomization.yaml" in {gap["file"] for gap in report.gaps}
+
+
+def doubling(levels):
+    """Both folders of each level include both of the next, so each level doubles the inclusions."""
+    files = {f"{level}{side}/kustomization.yaml": {"namePrefix": side, "resources": [f"../{level + 1}a", f"../{level + 1}b"]}
+             for level in range(levels) for side in "ab"}
+    files |= {f"{levels}{side}/kustomization.yaml": {"resources": ["../base"]} for side in "ab"}
+    return files | {"base/kustomization.yaml": {"resources": ["all.yaml"]},
+                    "base/all.yaml": text(deployment(), config_map({"main.yaml": CONFIG}))}
+
+
+def test_repeated_inclusions_within_the_limit_are_followed(tmp_path):
+    report = Report(tmp_path, doubling(7))
+    assert report.complete and all(report.complete) and not report.gaps
+
+
+@pytest.mark.parametrize("levels", [15, 30, 120])
+def test_too_many_inclusions_are_reported_with_little_memory(tmp_path, levels):
+    assert any("100000 kustomizations" in gap["reason"] for gap in Report(tmp_path, doubling(levels)).gaps)
+    done = subprocess.run(["time", "--format=%M", BINARY, "check", "."], cwd=tmp_path, capture_output=True, check=True)
+    assert is_sanitized() or int(done.stderr) < 128 * 1024
 
 
 def test_a_cycle_that_comes_before_any_object_leaves_a_gap(tmp_path):

@@ -120,13 +120,14 @@ def test_the_report_does_not_depend_on_the_number_of_threads(write):
     for number in range(40):
         directory = write(f"{number}.yaml", MANIFEST.replace("namespace: tempo", f"namespace: team-{number}"))
     reports = {run("check", "--format", "json", "--jobs", jobs, directory).stdout for jobs in (1, 2, 7)}
-    assert len(reports) == 1
+    assert len(reports) == 1 and b"team-39" in reports.pop()
 
 
 def peak_kib(*arguments):
     """The most memory that `check` had. A child of this process would start out with the peak of pytest."""
     done = subprocess.run(["time", "--format", "%M", BINARY, "check", "--jobs", "2", *map(str, arguments)],
-                          stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, env=clean_environment(), check=True)
+                          capture_output=True, env=clean_environment(), check=True)
+    assert done.stdout
     return int(done.stderr.split()[-1])
 
 

@@ -193,7 +193,7 @@ def test_no_credential_is_repeated(tmp_path, form):
     assert PORT in said and TENANT in said and "hunter2" not in said
 
 
-def test_the_nearest_cluster_decides_and_overlays_must_agree(tmp_path):
+def test_the_nearest_cluster_decides_and_each_overlay_has_its_own_verdict(tmp_path):
     old = {"ports": [(3100, 3200)]}
     files = {f"clusters/{name}/g.yaml": source("http://spans:3100") for name in "abc"}
     hits = found(tmp_path / "1", files | {"clusters/a/t.yaml": tempo(), "clusters/b/t.yaml": tempo(spec=old)})
@@ -201,7 +201,8 @@ def test_the_nearest_cluster_decides_and_overlays_must_agree(tmp_path):
     base = {"t.yaml": tempo(), "g.yaml": held(source("http://spans:3100"))}
     assert codes(tmp_path / "2", overlay("one", base) | overlay("two", base)) == [PORT]
     patch = {"target": {"kind": "Service"}, "patch": text([{"op": "replace", "path": "/spec/ports/0/port", "value": 3100}])}
-    assert codes(tmp_path / "2", overlay("two", base, patches=[patch])) == []
+    [unpatched] = found(tmp_path / "2", overlay("two", base, patches=[patch]))
+    assert unpatched["installations"] == ["one/kustomization.yaml:1"]
     assert codes(tmp_path / "3", overlay("one", base, patches=[{"patch": text(held(source("http://spans:3200")))}])) == []
 
 

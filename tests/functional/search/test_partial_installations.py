@@ -85,7 +85,7 @@ def test_unread_values_may_add_what_is_absent_but_do_not_excuse_a_wrong_key(tmp_
     absent = Report(tmp_path, files_with(NO_BUCKET))
     assert (absent.code, absent.errors, absent.complete.count(False)) == (1, [], 1)
     assert {gap["file"] for gap in absent.gaps} == {next(iter(files_with(GOOD)))}
-    assert run(tmp_path, {}, ".").returncode == 0
+    assert run(tmp_path, {}, "--fail-on=error", ".").returncode == 0
     assert [error.split()[1] for error in Report(tmp_path, files_with(TYPO)).errors] == ["overrides/unknown-field"]
 
 
@@ -253,7 +253,7 @@ def test_a_finding_in_a_base_is_printed_once_with_the_overlays_that_it_concerns(
 def test_a_finding_that_every_environment_overrides_is_not_reported(tmp_path):
     files = {"Chart.yaml": umbrella(), "values.yaml": {"spans": BAD}, "values-a.yaml": {"spans": GOOD}, "values-b.yaml": {"spans": GOOD}}
     report = Report(tmp_path, files)
-    assert (report.code, report.errors, report.complete) == (0, [], [True, True])
+    assert (report.failures, report.errors, report.gaps, report.complete) == ([], [], [], [True, True])
 
 
 def test_each_cluster_fills_in_its_own_variables(tmp_path):
@@ -282,7 +282,8 @@ COMMENTS = {
 @pytest.mark.parametrize("files", COMMENTS.values(), ids=COMMENTS)
 def test_a_comment_says_the_chart_or_the_version(tmp_path, files):
     report = Report(tmp_path, files)
-    assert (report.code, report.complete, [version[:3] for version in report.versions]) == (0, [True], ["2.7"])
+    assert (report.failures, report.errors, report.gaps) == ([], [], [])
+    assert (report.complete, [version[:3] for version in report.versions]) == ([True], ["2.7"])
     assert {result["tempoVersion"][:3] for result in report.results} == {"2.7"}
 
 

@@ -273,7 +273,7 @@ def test_exclude_leaves_out_files_and_directories(repository, pattern, left):
 def test_fix_corrects_what_was_found_and_nothing_else(repository):
     loki = flux("chart: {spec: {chart: loki}}", "values:\n" + indented(TENANTS))
     repository.write({"a.yaml": argo("{valueFiles: [$git/v.yaml]}"), "v.yaml": TYPO, "o.yaml": TENANTS, "loki.yaml": loki})
-    assert repository.run("--fix", ".").returncode == 0
+    assert repository.run("--fix", "--fail-on=error", ".").returncode == 0
     assert [(repository.root / name).read_text() for name in ("v.yaml", "o.yaml", "loki.yaml")] == [
         GOOD, GOOD.replace("per_tenant_", ""), loki]
 

@@ -143,7 +143,8 @@ def test_an_image_that_is_not_pinned_gets_a_tag_that_works(tmp_path, make, confi
 @pytest.mark.parametrize(("config", "image"), [(CONFIG, "grafana/tempo:latest"), (TYPO, "grafana/tempo:latest"),
                                                (OLD, "grafana/tempo@sha256:ab")])
 def test_no_tag_is_advised_where_it_would_not_help(tmp_path, config, image):
-    assert "pin the tag" not in run(tmp_path, composed(config, image), ".").stdout
+    report = run(tmp_path, composed(config, image), ".").stdout
+    assert "1 Tempo installation: " in report and "pin the tag" not in report
 
 
 def test_latest_in_the_values_of_a_chart_for_an_older_tempo_is_reported(tmp_path):

@@ -72,7 +72,8 @@ class Scene:
 OWN_SCENES = {
     "config/closed-port": Scene(written=[config(OTLP), component("all", with_container(readinessProbe={"httpGet": {"port": 3100}}))],
                                 stored=[component("all") | {"status": {"replicas": 1, "readyReplicas": 1}}]),
-    "configmap/not-read": Scene(written=[workload(with_pod(volumes=[{"name": "conf", "secret": {"secretName": "tempo"}}]))]),
+    "configmap/not-read": Scene({"extends": "default", "configs": [{"name": "config", "secrets": False}]},
+                                written=[workload(with_pod(volumes=[{"name": "conf", "secret": {"secretName": "tempo"}}]))]),
     "manifest/unknown-field": Scene(written=[tempo_stack(with_spec(retension={}))]),
     "manifest/version-differs": Scene(written=[workload(with_labels({"app.kubernetes.io/version": "2.9.0"}))]),
     "manifest/user-configurable-limit": Scene(

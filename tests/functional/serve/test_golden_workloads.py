@@ -1,8 +1,7 @@
-"""tests/golden/workloads.yaml: the answers to writes of a workload beside stored ConfigMaps, for each preset and in a dry run."""
+"""tests/golden/workloads.yaml: the answers to writes of a workload beside stored ConfigMaps, also in a dry run."""
 
 import os
 import re
-from contextlib import ExitStack
 from dataclasses import replace
 
 import pytest
@@ -84,10 +83,9 @@ CASES = {
 
 
 @pytest.fixture(scope="module")
-def clusters(certs, tmp_path_factory):
-    with ExitStack() as stack:
-        yield {preset: stack.enter_context(GuardedCluster(certs, tmp_path_factory.mktemp(preset), f"extends: {preset}\n"))
-               for preset in ("default", "recommended")}
+def cluster(certs, tmp_path_factory):
+    with GuardedCluster(certs, tmp_path_factory.mktemp("cluster")) as guarded:
+        yield guarded
 
 
 def answer_of(cluster, stored, workload, dry_run):
@@ -100,9 +98,8 @@ def answer_of(cluster, stored, workload, dry_run):
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_the_answers_are_the_golden_ones(clusters, case):
-    answers = {preset + (", dry run" if dry_run else ""): answer_of(cluster, *CASES[case], dry_run)
-               for preset, cluster in clusters.items() for dry_run in (False, True)}
+def test_the_answers_are_the_golden_ones(cluster, case):
+    answers = {"dry run" if dry_run else "write": answer_of(cluster, *CASES[case], dry_run) for dry_run in (False, True)}
     golden = fast_yaml.load(GOLDEN.read_text())
     if os.environ.get("TEMPO_ADMISSION_GOLDEN") == "write":
         golden[case] = answers

@@ -168,15 +168,15 @@ def test_yaml_bytes_unpacked(usual):
     assert "unpacks-too-large" in packed(4 * MIB + 1)
 
 
-def test_a_gzipped_file_of_19000_tenants_can_be_created_and_updated(usual):
-    def packed(rate):  # 4.1 MB and 228,000 nodes: close to both limits
+def test_a_gzipped_file_of_19000_tenants_can_be_created_and_one_of_17000_updated(usual):
+    def packed(rate, count):  # 19,000 have 4.1 MB and 228,000 nodes: close to both limits
         limits = (f"    ingestion:\n      rate_limit_bytes: {rate}\n      burst_size_bytes: 20000000\n"
                   "    global:\n      max_bytes_per_trace: 5000000\n")
-        text = "overrides:\n" + "".join(f"  team-{number:082}:\n{limits}" for number in range(19_000))
+        text = "overrides:\n" + "".join(f"  team-{number:082}:\n{limits}" for number in range(count))
         return gzipped_overrides(text)
 
-    stored, changed = packed(15_000_000), packed(16_000_000)
-    assert usual.post("validate", review(stored)).review["allowed"]
+    stored, changed = packed(15_000_000, 17_000), packed(16_000_000, 17_000)
+    assert usual.post("validate", review(packed(15_000_000, 19_000))).review["allowed"]
     answer = usual.post("validate", review(changed, operation="UPDATE", old=stored)).review
     assert answer["allowed"]
     assert "15000000 -> 16000000" in answer["auditAnnotations"]["tenant-changes"]

@@ -3,29 +3,36 @@
 A sanitizer keeps what was freed: there the traffic runs, and memory is not judged.
 """
 
-import functools
 import json
-import os
-import random
 import re
-import resource
-import socket
-import threading
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
+import worst_load
+import yaml
 from program import ROOT, is_sanitized, wait_until
-from reviews import gzipped_overrides, overrides, review, service
-from support.draws import draws
+from reviews import review, service
+from stored_config_maps import ConfigMapServer
+from worst_load import (
+    COSTLY_SECONDS,
+    MIB,
+    POD_LIMIT_MIB,
+    POD_WORKERS,
+    UNFINISHED_HEADER,
+    Hoard,
+    costly_bodies,
+    large_bodies,
+    peak_mib,
+    status_kib,
+    status_of,
+)
 
-MIB = 1 << 20
-DIALS = draws(2_400, 10_000)  # Both exceed the 2,048 connections that the server holds.
-DIALLERS = 4
-UNFINISHED_HEADER = 2  # a number for which Hoard.linger() sends one
-COSTLY_SECONDS = 120  # On a slow machine or under a sanitizer, a costly review can outlast the usual 10 s of a call.
-HEAD = b"POST /validate HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
-HEADERS = "overrides:\n t:\n  metrics_generator:\n   remote_write_headers:\n" + "".join(f"    h{i:023}: a\n" for i in range(124_990))
+
+@pytest.fixture(autouse=True)
+def many_descriptors():
+    with worst_load.many_descriptors():
+        yield
 
 
 def stated_mib(pattern):
@@ -33,7 +40,7 @@ def stated_mib(pattern):
 
 
 def ceiling_mib():
-    return stated_mib(r"two workers stay below \*\*(\d+) MiB")
+    return stated_mib(r"a replica stays below \*\*(\d+) MiB")
 
 
 def stated_kib(words):
@@ -43,92 +50,6 @@ def stated_kib(words):
 def has_openssl_of_the_image(server):
     library = re.search(r"/\S+/libcrypto\.so\S*", Path(f"/proc/{server.process.pid}/maps").read_text())[0]
     return b"OpenSSL 3.0." in Path(library).read_bytes()
-
-
-def status_of(server):
-    return Path(f"/proc/{server.process.pid}/status").read_text(encoding="ascii")
-
-
-def status_kib(server, field):
-    return int(re.search(rf"{field}:\s+(\d+)", status_of(server))[1])
-
-
-def peak_mib(server):
-    return status_kib(server, "VmHWM") // 1024
-
-
-@pytest.fixture(autouse=True)
-def many_descriptors():
-    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (min(hard, 2 * DIALS), hard))
-    yield
-    resource.setrlimit(resource.RLIMIT_NOFILE, (soft, hard))
-
-
-def raw(connection):
-    """The socket below TLS, for a record that never ends."""
-    return socket.socket(fileno=os.dup(connection.fileno()))
-
-
-class Hoard:
-    """Connections that hold as much as they can get, each in its own way."""
-
-    def __init__(self, server):
-        self.server, self.held, self.refused, self.lock = server, [], 0, threading.Lock()
-
-    def dial(self, number):
-        try:
-            connection = self.server.dial(f"127.0.0.{2 + number % 8}", timeout=30)
-            self.linger(connection, number)
-        except OSError:
-            with self.lock:
-                self.refused += 1
-            return
-        with self.lock:
-            self.held.append(connection)
-
-    def linger(self, connection, number):
-        fields = b"X: " + b"x" * 15_000
-        if number % 16 == 0:  # a body that does not end
-            connection.sendall(HEAD + b"Content-Length: %d\r\n\r\n" % (16 * MIB) + b"{" * 30_000)
-        elif number % 16 == 1:  # a client that never reads
-            body = review(overrides("overrides:\n" + "".join(f"  t{i}:\n" for i in range(60)))).encode()
-            connection.sendall((HEAD + b"Content-Length: %d\r\n\r\n" % len(body) + body) * 3)
-        else:  # a header that does not end, then half a TLS record
-            connection.sendall(HEAD + fields)
-        with raw(connection) as below:
-            below.sendall(b"\x17\x03\x03\x40\x10" + b"x" * 16_000)
-
-
-def large_bodies():
-    """The most expensive requests: the largest legal update, garbage, and YAML with many errors or many nodes in both objects."""
-    legal = "overrides: {}\n#" + "<" * MIB
-    faults = "overrides:\n" + "".join(f"  t{i}:\n" for i in range(110_000))
-    yield review(overrides(legal), operation="UPDATE", old=overrides(legal)).replace("<", "\\u003c"), 200
-    yield "[" + "0," * (7 * MIB) + "0]", 400
-    yield "{" * (15 * MIB), 400
-    yield review(overrides(faults), operation="UPDATE", old=overrides(faults + "#")), 200
-    yield review(overrides(HEADERS), operation="UPDATE", old=overrides(HEADERS + "#")), 200
-    yield review(service(), options={"x": "a" * (15 * MIB)}), 200
-
-
-def padded_update(new, old):
-    """Nearly reaches the limits of the body and of its JSON values. The long integer makes the reader copy the body."""
-    return review(gzipped_overrides(new), operation="UPDATE", old=gzipped_overrides(old),
-                  options={f"k{i:020}": "a" for i in range(495_000)} | {"long": 10**30})
-
-
-def aliased_headers(letter):
-    headers = "".join(f"    {letter * 12}{i}: a\n" for i in range(33_000))
-    return "overrides:\n a: &a\n  metrics_generator:\n   remote_write_headers:\n" + headers + "".join(f" t{i}: *a\n" for i in range(8))
-
-
-@functools.cache
-def costly_bodies():
-    """Many changes, few large blocks of memory, and the most fields. The second cannot reuse the small blocks of the others."""
-    empty_tenants = "overrides:\n" + "".join(f"  t{i}:\n" for i in range(124_000))
-    return [padded_update(HEADERS, HEADERS.replace("  h0", "  g0")), padded_update(empty_tenants, empty_tenants + "#"),
-            padded_update(aliased_headers("h"), aliased_headers("g"))]
 
 
 @pytest.mark.skipif(is_sanitized(), reason="a sanitizer keeps what was freed")
@@ -172,45 +93,24 @@ def test_the_server_takes_no_huge_pages(serve):
 
 def test_the_ceiling_is_the_sum_of_its_shares_and_below_the_limit_of_the_pods():
     shares = (stated_mib(r"(\d+) MiB for the program") + 2048 * stated_kib("for each connection") // 1024
-              + stated_mib(r"(\d+) MiB for the request bodies") + 2 * stated_mib(r"(\d+) MiB for each worker"))
-    limit = re.search(r"limits: .*memory: (\d+)Mi", (ROOT / "manifests/base/deployment.yaml").read_text())[1]
-    assert shares == ceiling_mib() < int(limit)
+              + stated_mib(r"(\d+) MiB for the request bodies") + stated_mib(r"(\d+) MiB for the ConfigMaps")
+              + POD_WORKERS * stated_mib(r"(\d+) MiB for each worker"))
+    assert shares == ceiling_mib() < POD_LIMIT_MIB
+    values = yaml.safe_load((ROOT / "charts/tempo-admission/values.yaml").read_text())
+    assert (values["workers"], values["resources"]["limits"]["memory"]) == (POD_WORKERS, f"{POD_LIMIT_MIB}Mi")
 
 
-def test_cases_032_and_033_memory_stays_below_its_ceiling(serve):
-    server = serve("--handshake-timeout", "5m", "--header-timeout", "5m", "--write-timeout", "5m", "--body-timeout", "5m",
-                   "--linger-timeout", "5m", "--idle-timeout", "10m")
-    hoard = Hoard(server)
-    # A connection goes to the worker that has the fewest, so each worker gets two of these.
-    on_both_workers = [server.connect(2 * COSTLY_SECONDS) for _ in range(4)]
-    for connection in on_both_workers:
-        connection.connect()
-
-    def post(body, expected, connection=None):
-        wait_until(lambda: server.post("validate", body, connection, COSTLY_SECONDS).status == expected,
-                   f"a review of {len(body)} bytes gets {expected}", seconds=2 * COSTLY_SECONDS)
-
-    with ThreadPoolExecutor(DIALLERS) as diallers:
-        list(diallers.map(hoard.dial, range(DIALS)))
-    assert len(hoard.held) + hoard.refused == DIALS
-    assert server.metric("tempo_admission_connections_open") <= 2048
-    for connection in random.Random(32).sample(hoard.held, 64):  # frees slots for the requests
-        connection.close()
-        hoard.held.remove(connection)
-    bodies = list(large_bodies()) * 2
-    wait_until(lambda: server.metric("tempo_admission_connections_open") < 2048 - 16, "there are places")
-    with ThreadPoolExecutor(3) as posters:
-        list(posters.map(lambda pair: post(*pair), bodies))
-    if not is_sanitized():
-        with ThreadPoolExecutor(len(on_both_workers)) as posters:
-            for body in costly_bodies():
-                list(posters.map(functools.partial(post, body, 200), on_both_workers))
-        print(f"peak: {peak_mib(server)} MiB of {ceiling_mib()}")
-        assert peak_mib(server) < ceiling_mib()
-    assert not server.exited()
-    assert server.get("/livez").status == 200
-    for connection in hoard.held + on_both_workers:
-        connection.close()
+def test_cases_032_and_033_memory_stays_below_its_ceiling(serve, certs, tmp_path):
+    with ConfigMapServer(certs, tmp_path) as api:
+        server = serve("--workers", POD_WORKERS, "--read-configmaps", *api.flags, *worst_load.PATIENT_FLAGS)
+        with worst_load.all_connections_held(server):
+            worst_load.post_large_bodies(server)
+            if not is_sanitized():
+                worst_load.post_costly_bodies(server, api)
+                print(f"peak: {peak_mib(server)} MiB of {ceiling_mib()}")
+                assert peak_mib(server) < ceiling_mib()
+            assert not server.exited()
+            assert server.get("/livez").status == 200
     wait_until(lambda: server.metric("tempo_admission_in_flight_bytes") == 0, "the bodies are given back")
     assert server.post("validate", review(service())).status == 200
 

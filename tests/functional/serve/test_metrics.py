@@ -112,9 +112,9 @@ def losses_after(server, body):
 
 
 @pytest.mark.parametrize(("changes", "body", "counted"), [
-    ("", retention_update("100h"), {(LOSES, "true"): 1}),
+    ("lossMode: warn\n", retention_update("100h"), {(LOSES, "true"): 1}),
     ("mode: audit\n", retention_update("100h"), {(LOSES, "true"): 1}),
-    (f"severity: {{{LOSES}: error}}\n", retention_update("100h"), {(LOSES, "false"): 1}),
+    ("", retention_update("100h"), {(LOSES, "false"): 1}),
     ("", retention_update(None), {(NOT_KNOWN, "true"): 1}),
     ("", retention_update("900h"), {}),
     ("", retention_update("100h", dryRun=True), {}),

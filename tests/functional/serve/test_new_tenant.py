@@ -1,49 +1,13 @@
 """The first response to a new tenant lists all that its entry lacks, so the second attempt passes without a warning."""
 
-import copy
-import random
-import re
-
 import pytest
-import yaml
 from guarded_cluster import RECOMMENDED, GuardedCluster, preflight_copy_of
-from support.objects import config_map, named, with_labels
+from new_tenants import BURST, PROCESSORS, RATE, following, named_settings, printed_entry, release, text_of
 
-PROCESSORS = {"metrics_generator": {"processors": ["span-metrics"]}}
-RATE, BURST = {"rate_limit_bytes": 3_000_000}, {"burst_size_bytes": 6_000_000}
 CAPS = {"global.max_bytes_per_trace", "ingestion.max_traces_per_user"}
 COMPLETE = {"ingestion": RATE | BURST | {"max_traces_per_user": 900}, "global": {"max_bytes_per_trace": 90_000}} | PROCESSORS
 NEW = {"ingestion": RATE}
-
-
-def tempo_yaml(defaults):
-    return yaml.safe_dump({
-        "multitenancy_enabled": True, "storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": "spans"}}},
-        "metrics_generator": {"storage": {"path": "/var/tempo/wal"}},
-        "overrides": {"per_tenant_override_config": "/conf/overrides.yaml", "defaults": defaults}})
-
-
-def release(chart, entries, defaults=PROCESSORS):
-    """Returns the ConfigMaps that the chart makes. The last one has the tenants."""
-    labels = with_labels({"app.kubernetes.io/instance": "dock", "app.kubernetes.io/version": "2.10.8", "helm.sh/chart": f"{chart}-2.2.4"})
-    config, tenants = {"tempo.yaml": tempo_yaml(defaults)}, {"overrides.yaml": yaml.safe_dump({"overrides": entries})}
-    if chart == "tempo":
-        return [config_map(config | tenants, named("dock"), labels)]
-    return [config_map(config, named("dock-config"), labels), config_map(tenants, named("dock-runtime"), labels)]
-
-
-def advised_caps(text):
-    return {path: int(value) for path, value in re.findall(r"'(\w+\.max_\w+)' to (\d+)", text)}
-
-
-def following(refusal, entry):
-    """Returns the entry with what the refusal says to write."""
-    entry = copy.deepcopy(entry)
-    settings = {f"ingestion.{name}": int(value) for name, value in re.findall(r"(\w+_bytes): (\d+)", refusal)} | advised_caps(refusal)
-    for path, value in settings.items():
-        section, name = path.split(".")
-        entry.setdefault(section, {})[name] = value
-    return entry
+DEFAULTS = {"ingestion": {"burst_size_bytes": 7_654_321, "max_traces_per_user": 4321}} | PROCESSORS
 
 
 @pytest.fixture
@@ -56,49 +20,113 @@ def cluster(certs, tmp_path):
 @pytest.mark.parametrize("entry", [NEW, {}], ids=["only a rate", "empty"])
 @pytest.mark.parametrize("chart", ["tempo", "tempo-distributed"])
 def test_the_second_attempt_passes_without_a_warning(cluster, chart, entry, as_sent):
-    cluster.store(*release(chart, {"mail": COMPLETE}))
-    first = cluster.write(as_sent(release(chart, {"mail": COMPLETE, "wiki": entry})[-1]))
+    cluster.store(*release(chart, {"mail": COMPLETE}, DEFAULTS))
+    first = cluster.write(as_sent(release(chart, {"mail": COMPLETE, "wiki": entry}, DEFAULTS)[-1]))
     lost_defaults, = (warning for warning in first.warnings if "configmap/defaults-lost" in warning)
-    assert advised_caps(first.refusal).keys() == CAPS and "'wiki'" in lost_defaults and "processors" in lost_defaults
-    assert "scan" not in first.refusal + str(first.warnings)
-    second = cluster.write(release(chart, {"mail": COMPLETE, "wiki": following(first.refusal, entry) | PROCESSORS})[-1])
+    assert "'wiki'" in lost_defaults and "ingestion.max_traces_per_user, metrics_generator.processors" in lost_defaults
+    assert "scan" not in text_of(first) and (printed_entry(first.refusal) is not None) == (chart == "tempo")
+    completed = following(first.refusal, entry, DEFAULTS)
+    assert completed["ingestion"].items() >= DEFAULTS["ingestion"].items() and completed["global"] == {"max_bytes_per_trace": 5_000_000}
+    second = cluster.write(release(chart, {"mail": COMPLETE, "wiki": completed}, DEFAULTS)[-1])
     assert (second.is_allowed, second.warnings) == (True, [])
 
 
-def test_the_warning_is_the_same_whatever_the_other_config_map_sets(cluster):
-    def warnings(defaults):
-        cluster.store(*release("tempo-distributed", {}, defaults))
-        written = cluster.write(release("tempo-distributed", {"wiki": NEW})[-1])
-        return [warning for warning in written.warnings if "defaults-lost" in warning]
-
-    assert warnings(PROCESSORS) == warnings({"read": {"max_search_duration": "3h"}}) != []
-
-
-RULES = ["", "tenants: [{name: overrides, limits: [{path: global.max_bytes_per_trace, forbidden: true}]}]\n",
-         "tenants: [{name: overrides, allowedFields: [ingestion, metrics_generator]}]\n",
-         "tenants: [{name: overrides, limits: [{path: ingestion.max_traces_per_user, max: 50000, tenants: [wiki]}]}]\n",
-         "severity: {configmap/cap-lifted: error}\n"]
+def test_an_admitted_tenant_is_warned_of_every_setting(cluster):
+    defaults = DEFAULTS | {"read": {"max_search_duration": "3h", "max_metrics_duration": "2h", "max_blocks_per_tag_values_query": 7},
+                           "cost_attribution": {"max_cardinality": 50, "dimensions": {"squad": "owner"}}}
+    cluster.store(*release("tempo-distributed", {}, defaults))
+    written = cluster.write(release("tempo-distributed", {"wiki": {"ingestion": RATE | BURST}})[-1])
+    lost = {f"{section}.{name}" for section in defaults for name in defaults[section]} - {"ingestion.burst_size_bytes"}
+    assert written.is_allowed and named_settings(text_of(written)).keys() >= lost | CAPS
+    assert "squad" not in text_of(written) and max(map(len, written.warnings)) <= 256
 
 
-@pytest.mark.parametrize("rules", RULES)
-def test_a_refusal_names_exactly_the_caps_that_the_next_attempt_would_be_warned_of(certs, tmp_path, rules):
-    draw, compared = random.Random(rules), 0
-    suppressions = [{"code": "configmap/cap-lifted", "tenants": ["quiet"], "reason": "agreed"}]
-    with GuardedCluster(certs, tmp_path, RECOMMENDED + rules, suppressions=suppressions) as cluster:
-        for _ in range(25):
-            chart, name = draw.choice(["tempo", "tempo-distributed"]), draw.choice(["wiki", "blog", "quiet"])
-            defaults = draw.choice([{}, {"global": {"max_bytes_per_trace": 70_000}}])
-            stored = draw.choice([{}, {"*": {"ingestion": RATE | BURST}}, {name: COMPLETE}])
-            ingestion = RATE | draw.choice([{}, {"max_traces_per_user": 0}, {"max_traces_per_user": 70}])
-            cluster.stored.clear()
-            cluster.store(*release(chart, stored, defaults))
-            first, second = (cluster.write(release(chart, stored | {name: {"ingestion": ingestion | burst}}, defaults)[-1], dry_run=True)
-                             for burst in ({}, BURST))
-            refusal, = (line for line in first.refusal.splitlines() if "no-rate-limit" in line)
-            later_advice = [line for line in second.refusal.splitlines() + second.warnings if "cap-lifted" in line]
-            assert advised_caps(refusal) == advised_caps(str(later_advice))
-            compared += len(advised_caps(refusal))
-    assert compared > 0
+@pytest.mark.parametrize("entry", [NEW, {"ingestion": RATE | BURST}], ids=["refused", "admitted"])
+def test_the_response_is_the_same_whatever_values_the_other_config_map_has(certs, tmp_path, entry):
+    rules = RECOMMENDED + "tenants: [{name: overrides, limits: [{path: ingestion.burst_size_bytes, max: 8MB}]}]\n"
+    with GuardedCluster(certs, tmp_path, rules) as cluster:
+        def response(size, processor):
+            defaults = {"ingestion": {"burst_size_bytes": size, "max_traces_per_user": size},
+                        "metrics_generator": {"processors": [processor]}}
+            cluster.store(*release("tempo-distributed", {}, defaults))
+            return cluster.write(release("tempo-distributed", {"wiki": entry})[-1], dry_run=True)
+
+        assert response(7_000_000, "span-metrics") == response(9_000_000, "service-graphs")
+
+
+def test_a_preflight_copy_shows_nothing_of_the_stored_entries(cluster):
+    def response(stored):
+        cluster.store(*release("tempo", stored))
+        return cluster.write(preflight_copy_of(release("tempo", {"wiki": NEW})[-1])).refusal
+
+    assert response({}) == response({"wiki": COMPLETE}) == response({"*": COMPLETE})
+
+
+@pytest.mark.parametrize("entry", [NEW, {"ingestion": RATE | BURST}], ids=["refused", "admitted"])
+def test_the_settings_come_from_the_wildcard_if_there_is_one(cluster, entry):
+    wildcard = {"ingestion": RATE | BURST, "read": {"max_search_duration": "5h"}}
+    cluster.store(*release("tempo", {"*": wildcard}))
+    first = cluster.write(release("tempo", {"*": wildcard, "wiki": entry})[-1], dry_run=True)
+    assert following(text_of(first), entry, wildcard) == wildcard and "processors" not in text_of(first)
+    assert cluster.write(release("tempo", {"*": wildcard, "wiki": wildcard})[-1]).warnings == []
+
+
+@pytest.mark.parametrize("chart", ["tempo", "tempo-distributed"])
+def test_a_first_wildcard_entry_is_not_compared_with_itself(cluster, chart):
+    cluster.store(*release(chart, {"mail": COMPLETE}, DEFAULTS))
+    written = cluster.write(release(chart, {"mail": COMPLETE, "*": COMPLETE}, DEFAULTS)[-1])
+    assert written.is_allowed and "configmap/defaults-lost" not in text_of(written)
+
+
+@pytest.mark.parametrize("generator", [{"processor": {"span_metrics": {"dimensions": ["shop.secret"]}}},
+                                       {"processor": {"span_metrics": {"histogram_buckets": list(range(1000, 1300))}}}],
+                         ids=["a string", "too long"])
+def test_an_entry_that_cannot_be_shown_whole_is_named_instead(cluster, generator):
+    defaults = {"metrics_generator": generator | PROCESSORS["metrics_generator"]}
+    cluster.store(*release("tempo", {}, defaults))
+    refusal = cluster.write(release("tempo", {"wiki": NEW}, defaults)[-1]).refusal
+    name, = generator["processor"]["span_metrics"]
+    assert printed_entry(refusal) is None and "shop.secret" not in refusal and "check --fix --keep-defaults" in refusal.lower()
+    assert named_settings(refusal).keys() >= CAPS | {f"metrics_generator.processor.span_metrics.{name}"}
+
+
+def test_a_credential_is_named_but_not_printed(cluster):
+    defaults = {"metrics_generator": {"remote_write_headers": {"Authorization": "Bearer opensesame"}} | PROCESSORS["metrics_generator"]}
+    cluster.store(*release("tempo", {}, defaults))
+    refusal = cluster.write(release("tempo", {"wiki": NEW}, defaults)[-1]).refusal
+    assert printed_entry(refusal) and "remote_write_headers" in refusal and "opensesame" not in refusal and "Authorization" not in refusal
+
+
+@pytest.mark.parametrize("chart", ["tempo", "tempo-distributed"])
+@pytest.mark.parametrize(("retention", "is_advised"), [("48h", False), ("900h", True)])
+def test_a_retention_is_advised_only_if_it_is_longer_than_none(cluster, chart, retention, is_advised):
+    defaults = PROCESSORS | {"compaction": {"block_retention": retention}}
+    cluster.store(*release(chart, {}, defaults))
+    refusal = cluster.write(release(chart, {"wiki": NEW}, defaults)[-1]).refusal
+    assert "block_retention" in refusal and ("compaction" in following(refusal, NEW, defaults)) == is_advised
+
+
+@pytest.mark.parametrize("rules", ["retention: [{max: 3d}]\n", "severity: {configmap/defaults-lost: error}\n"])
+def test_the_tenant_keeps_a_short_retention_that_the_policy_demands(certs, tmp_path, rules):
+    defaults = PROCESSORS | {"compaction": {"block_retention": "48h"}}
+    with GuardedCluster(certs, tmp_path, RECOMMENDED + rules) as cluster:
+        cluster.store(*release("tempo", {}, defaults))
+        entry = printed_entry(cluster.write(release("tempo", {"wiki": NEW}, defaults)[-1]).refusal)
+        assert entry["compaction"] == defaults["compaction"] and cluster.write(release("tempo", {"wiki": entry}, defaults)[-1]).is_allowed
+
+
+def test_a_suppressed_warning_adds_nothing_to_the_advice(certs, tmp_path):
+    suppressions = [{"code": "configmap/cap-lifted", "tenants": ["wiki"], "reason": "agreed"}]
+    with GuardedCluster(certs, tmp_path, suppressions=suppressions) as cluster:
+        cluster.store(*release("tempo-distributed", {}))
+        refusal = cluster.write(release("tempo-distributed", {"wiki": NEW})[-1]).refusal
+    assert named_settings(refusal).keys() == {"ingestion.burst_size_bytes", "metrics_generator.processors"}
+
+
+def test_a_field_without_its_section_is_told_where_to_move(cluster):
+    cluster.store(*release("tempo", {}))
+    refusal = cluster.write(release("tempo", {"wiki": COMPLETE | {"block_retention": "900h"}})[-1]).refusal
+    assert "Move it into 'compaction'" in refusal
 
 
 def test_only_a_stored_config_map_is_told_to_scan(cluster):

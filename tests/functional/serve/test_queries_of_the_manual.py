@@ -11,6 +11,7 @@ from support.writes import tenants
 
 RULES = "extends: default\nmode: enforce\ntenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 8MB}]}]\n"
 QUERIES = {page.name: found for page in (ROOT / "docs").rglob("*.md") if (found := re.findall(r"jq .*fromjson.*", page.read_text()))}
+REFUSALS, CHANGES = QUERIES["operations.md"]
 
 
 @pytest.fixture(params=["audit", "enforce"])
@@ -29,18 +30,18 @@ def printed_by(certs, tmp_path, mode):
         cluster.write(tenants({"pier": 5}), user="repeating")
         wait_until(lambda: str(cluster.server.lines("admission decision")).count("repeating") == 2, "each review is logged")
     log = "no JSON\n" + (tmp_path / "serve.log").read_text()
-    return lambda page: subprocess.check_output(["sh", "-c", *QUERIES[page]], input=log, text=True).splitlines()
+    return lambda query: subprocess.check_output(["sh", "-c", query], input=log, text=True).splitlines()
 
 
 def test_no_query_escapes_these_tests():
-    assert {page: len(found) for page, found in QUERIES.items()} == {"operations.md": 1, "policy-modes.md": 1}
+    assert {page: len(found) for page, found in QUERIES.items()} == {"operations.md": 2}
 
 
 def test_each_refusal_counts_once(printed_by):
-    assert [line.split()[:2] for line in printed_by("policy-modes.md")] == [["1", "late"], ["1", "violating"]]
+    assert [line.split()[:2] for line in printed_by(REFUSALS)] == [["1", "late"], ["1", "violating"]]
 
 
 def test_each_stored_change_is_printed_once(printed_by, mode):
-    changes = [json.loads(line) for line in printed_by("operations.md")]
+    changes = [json.loads(line) for line in printed_by(CHANGES)]
     assert [change["user"] for change in changes] == (["violating", "late", "changing"] if mode == "audit" else ["changing"])
     assert changes[-1]["tenantChanges"][0]["new"] == "5000000"

@@ -130,7 +130,8 @@ def test_every_recorded_review_is_answered_by_check_and_review(source, tmp_path)
         for result in report["results"]:
             assert result["allowed"] == body["response"]["allowed"], recorded["name"]
             sent = json.loads(base64.b64decode(body["response"].get("patch", "W10=")))
-            assert result["patch"] == sent, recorded["name"]
+            # `check` does not report the webhook's own record of a ConfigMap's change.
+            assert result["patch"] == [step for step in sent if "last-change" not in json.dumps(step)], recorded["name"]
 
 
 @every_source

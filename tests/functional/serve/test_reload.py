@@ -2,6 +2,7 @@
 
 import os
 import shutil
+import signal
 import socket
 import subprocess
 import threading
@@ -117,6 +118,28 @@ def test_case_122_a_bad_policy_changes_nothing_but_a_metric_and_a_line(serve, po
     policy(TENANT_RULE + "mode: audit\n")
     wait_until(lambda: server.lines("policy reloaded"), "the next good one is in use")
     assert server.metric("tempo_admission_last_reload_successful", what="policy") == 1
+
+
+@pytest.mark.parametrize("trigger", ["poll", "signal"])
+def test_a_policy_that_is_rewritten_in_place_is_not_loaded_half_written(serve, policy, trigger):
+    """The first half is a valid policy without rules. Only a writer that the machine stalls may let it through."""
+    file = policy(AUDIT + TENANT_RULE)
+    server = serve("--policy", file, "--poll-interval", "10ms" if trigger == "poll" else "1h")
+    stalls = 0
+    for _ in range(20):
+        start = time.monotonic()
+        with file.open("w") as stream:
+            print(HEAD, file=stream, flush=True)
+            if trigger == "signal":
+                server.signal(signal.SIGHUP)
+            time.sleep(0.02)
+            stream.write(TENANT_RULE + "mode: enforce\n")
+        stalls += time.monotonic() - start >= 0.1
+
+    wait_until(lambda: not server.post("validate", review(overrides(TYPO))).review["allowed"], "the whole policy is in use")
+    wait_until(lambda: any(line["rules"] for line in server.lines("policy in force")), "the whole policy is logged")
+    halves = [line for line in server.lines("policy in force") if not line["rules"]]
+    assert len(halves) + len(server.lines("policy not reloaded; keeping the previous one")) <= stalls
 
 
 def test_polling_finds_what_the_watch_cannot_see(serve, policy, tmp_path):

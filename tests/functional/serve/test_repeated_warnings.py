@@ -28,7 +28,8 @@ def test_a_first_install_is_told_once_what_only_its_pods_reveal(owned):
     answers = [owned.write(one, dry_run=True) for one in files]  # Helm creates both at once, so neither review sees the other.
     owned.store(*files)
     answers += [owned.write(one) for one in pods]
-    assert sorted(codes_in(*answers)) == ["config/local-backend", "config/unreachable-receiver", "configmap/defaults-lost"]
+    assert sorted(codes_in(*answers)) == ["config/local-backend", "config/unreachable-receiver", "configmap/defaults-lost",
+                                          "overrides/dangerous-switch"]
     assert "compaction_disabled" in str(answers)
     assert codes_in(*(owned.write(modified(one, with_labels({"team": "a"}))) for one in (*files, *pods))) == []
 

@@ -112,8 +112,9 @@ def test_a_policy_can_make_it_a_refusal(policy):
 
 def test_a_workload_beyond_the_bounds_says_that_it_is_not_judged():
     large = modified(workload(), lambda o: pod_of(o)["containers"][0]["args"].extend(["-log.level=info"] * 5000))
-    (warning,) = warnings(large, workload())
+    (warning,) = warnings(large)
     assert warning.endswith("[yaml/too-large]")
+    assert "[change/not-known]" in ask(large, workload())["status"]["message"]
     assert warnings(modified(large, HARMLESS["scaling"]), large) == []
 
 
@@ -129,15 +130,16 @@ MULTIPLIED = {
 def test_aliases_in_a_string_count_towards_the_bounds(text):
     """The engine looks for clients of Tempo in any string that may hold YAML."""
     with_variable = modified(workload(), lambda o: pod_of(o)["containers"][0].update(env=[{"name": "A", "value": text}]))
-    for new, old in ((with_variable, workload()), (modified(resource(), lambda o: o["spec"].update(serviceAccount=text)), resource())):
-        (warning,) = warnings(new, old)
+    for new in (with_variable, modified(resource(), lambda o: o["spec"].update(serviceAccount=text))):
+        (warning,) = warnings(new)
         assert warning.endswith("[yaml/too-large]")
 
 
 @pytest.mark.parametrize("spec", [None, 1, [], {"template": "x"}, {"template": {"spec": {"containers": [1, None, {}]}}}])
-def test_a_malformed_object_passes(spec):
+def test_a_malformed_object_passes_unless_it_may_lose_traces(spec):
     assert warnings({**workload(), "spec": spec}, workload()) == []
-    assert ask({**resource(), "spec": spec}, resource())["allowed"]
+    assert ask({**resource(), "spec": spec})["allowed"]
+    assert "[change/" in ask({**resource(), "spec": spec}, resource())["status"]["message"]
 
 
 RESOURCES = [
@@ -150,23 +152,23 @@ RESOURCES = [
 
 
 @pytest.mark.parametrize("obj", RESOURCES)
-def test_a_resource_gets_the_findings_of_check_as_warnings(obj):
+def test_a_resource_gets_the_findings_of_check(policy, obj):
     report = json.loads(run("check", "--format", "json", "-", stdin=yaml.safe_dump(obj)).stdout)
     codes = {found["code"] for result in report["results"] for found in result["findings"]}
-    assert {warning.rsplit("[", 1)[1][:-1] for warning in warnings(obj)} == codes
+    warned = warnings(obj, None, "--policy", policy("extends: default\noperatorMode: warn\n"))
+    assert {warning.rsplit("[", 1)[1][:-1] for warning in warned} == codes
     assert bool(codes) == (obj != resource())
 
 
-def test_an_enforcing_policy_refuses_only_the_errors_that_a_change_brings(policy):
-    flags = ("--policy", policy("extends: default\noperatorMode: enforce\n"))
+def test_only_the_errors_that_a_change_brings_are_refused():
     bad = resource(extraConfig=TYPO)
-    assert "log_recieved_spans" in ask(bad, resource(), *flags)["status"]["message"]
-    assert warnings(resource(extraConfig=TYPO, replicationFactor=2), bad, *flags)
-    assert warnings(modified(bad, lambda o: o["metadata"].update(finalizers=[])), bad, *flags) == []
+    assert "log_recieved_spans" in ask(bad, resource())["status"]["message"]
+    assert warnings(resource(extraConfig=TYPO, replicationFactor=2), bad)
+    assert warnings(modified(bad, lambda o: o["metadata"].update(finalizers=[])), bad) == []
 
 
 def test_a_fraction_reaches_the_judge_as_it_is_written():
-    assert any("1.25" in warning for warning in warnings(resource(extraConfig={"tempo": {"multitenancy_enabled": 1.25}})))
+    assert "1.25" in ask(resource(extraConfig={"tempo": {"multitenancy_enabled": 1.25}}))["status"]["message"]
 
 
 def kept_for(time):
@@ -181,10 +183,10 @@ def kept_for(time):
         (resource("TempoMonolithic"), resource("TempoMonolithic", storage={"traces": {"backend": "memory"}})),
     ],
 )
-def test_an_update_that_loses_traces_is_a_warning_or_refused_as_other_losses_are(policy, old, new):
-    assert any(warning.endswith("[change/loses-traces]") for warning in warnings(new, old))
-    refusing = policy("extends: default\nseverity: {change/loses-traces: error}\n")
-    assert not ask(new, old, "--policy", refusing)["allowed"]
+def test_an_update_that_loses_traces_is_refused_or_a_warning_as_other_losses_are(policy, old, new):
+    assert "[change/loses-traces]" in ask(new, old)["status"]["message"]
+    warned = warnings(new, old, "--policy", policy("extends: default\nlossMode: warn\n"))
+    assert any(warning.endswith("[change/loses-traces]") for warning in warned)
 
 
 def test_a_longer_retention_is_quiet():

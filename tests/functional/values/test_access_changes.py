@@ -38,15 +38,15 @@ def test_a_change_is_named_everywhere(serve, tmp_path, path, value, lines):
     assert printed.splitlines() == ["no known limit changes", *lines]
 
 
-@pytest.mark.parametrize(("backend", "is_reported"), [("admin-api", True), ("gateway", False)])
-def test_with_the_admin_api_only_the_comparison_adds_that_a_removed_token_keeps_working(tmp_path, backend, is_reported):
+@pytest.mark.parametrize("backend", ["admin-api", "gateway"])
+def test_a_removed_token_is_listed_alike_for_both_back_ends(tmp_path, backend):
     old, new = (declared(parts) for parts in (STORED, with_key(STORED, "token.name", "help")))
     for stored in (old, new):
         stored["metadata"]["annotations"] = {"tempo-admission.io/backend": backend}
     write(tmp_path, {"a/teams.yaml": old, "b/teams.yaml": new})
     compared = json.loads(run("tenants", "b", "--base", "a", "--format=json", cwd=tmp_path).stdout)
-    added, removed, *more = (change["message"] for change in compared["accessChanges"])
-    assert [line.startswith("token desk keeps working") for line in more] == [True] * is_reported
+    added, removed = (change["message"] for change in compared["accessChanges"])
+    assert removed == "removed token desk"
     assert answer(review(new, "UPDATE", old))["auditAnnotations"]["tenant-changes"] == f"{added}; {removed}"
 
 

@@ -11,7 +11,7 @@ DISTRIBUTED = "tempo-distributed@2.26.2"
 
 
 def judged(values, chart=None, *flags):
-    code, report = check_json("--values", *(["--chart", chart] if chart else []), *flags, "-", stdin=values)
+    code, report = check_json("--values", "--fail-on=error", *(["--chart", chart] if chart else []), *flags, "-", stdin=values)
     # Few of these values choose a backend or a receiver, and the defaults of tempo-distributed for both get a warning.
     of_defaults = ("config/local-backend", "config/unreachable-receiver")
     return code, [found for result in report["results"] for found in result["findings"] if found["code"] not in of_defaults]
@@ -182,7 +182,7 @@ def test_values_that_follow_the_advice_of_an_upgrade_pass():
 
 def test_the_chart_tempo_has_a_release_for_tempo_3():
     code, text = upgraded("tempo: {retention: 720h}", SINGLE)
-    assert code == 0
+    assert code == 1  # for the shorter retention
     assert "traces are deleted after 336h" in text
 
 
@@ -210,6 +210,6 @@ def test_a_complete_release_that_its_chart_refuses_is_an_error(tmp_path, version
     (tmp_path / "release.yaml").write_text(
         "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: traces}\nspec:\n"
         f"  chart: {{spec: {{chart: tempo-distributed, version: {version}}}}}\n  values: {{{values}}}\n{more}")
-    code, report = check_json(str(tmp_path))
+    code, report = check_json("--fail-on=error", str(tmp_path))
     found = [one["code"] for result in report["results"] for one in result["findings"] if one["severity"] == "error"]
     assert (code, found) == (int(is_refused), ["values/not-rendered"] * is_refused)

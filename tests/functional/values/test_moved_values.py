@@ -34,7 +34,7 @@ def fixed(folder, text, chart=NEW):
     file = folder / "values.yaml"
     file.write_bytes(text.encode())
     done = run("check", "--fix", "--values", "--chart", chart, file)
-    assert done.returncode in (0, 1), done.stderr.decode()
+    assert done.returncode in (0, 1) and b"1 file: " in done.stdout, done.stderr.decode()
     return file.read_bytes().decode(), (done.stdout + done.stderr).decode()
 
 
@@ -112,7 +112,7 @@ def test_what_has_no_new_place_becomes_a_comment_that_check_reports(tmp_path):
     assert yaml.safe_load(text) == yaml.safe_load(START + MOVED)
     assert "to 'backendWorker'\n# compactor:\n#   replicas: 2\n" in text
     assert "(2 comments)" in said
-    code, report = check_json("--values", "--chart", NEW, tmp_path / "values.yaml")
+    code, report = check_json("--values", "--fail-on=error", "--chart", NEW, tmp_path / "values.yaml")
     lines = [found["fileLine"] for found in findings_in(report) if found["code"] == "manifest/unfinished-fix"]
     assert code == 0
     assert [text.splitlines()[line - 1][:18] for line in lines] == ["# tempo-admission:"] * 2

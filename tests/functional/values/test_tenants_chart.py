@@ -8,6 +8,7 @@ import yaml
 from support.program import ROOT, check_json, run
 
 CHART = ROOT / "charts/tempo-tenants"
+CLOSED = "networkPolicy: {enabled: true}\n"
 GOOD = """tenants:
 - name: Prod
 access_policies:
@@ -61,7 +62,7 @@ WAYS = {
                                    ["--chart", "tempo-tenants@0.1.0", "--values"]])
 def test_a_finding_is_at_the_users_line(tmp_path, way, flags):
     for values, codes in [(GOOD, []), (DANGLING, ["declared/unknown-policy"])]:
-        text = WAYS[way](values)
+        text = WAYS[way](CLOSED + values)
         path = write(tmp_path, "access.yaml", text)
         arguments = [tmp_path] if flags is None else [*flags, path]
         assert findings(*arguments) == [(code, text.count("\n")) for code in codes]
@@ -97,8 +98,8 @@ def test_every_value_of_the_chart_is_known_as_its_own(tmp_path):
 def test_a_copy_of_the_chart_is_clean_and_its_release_is_judged(tmp_path):
     shutil.copytree(CHART, tmp_path / "charts/tempo-tenants", ignore=shutil.ignore_patterns("ci", "tests"))
     assert findings(tmp_path) == []
-    write(tmp_path, "release.yaml", helm_release("./charts/tempo-tenants", DANGLING))
-    assert findings(tmp_path) == [("declared/unknown-policy", 14)]
+    write(tmp_path, "release.yaml", helm_release("./charts/tempo-tenants", CLOSED + DANGLING))
+    assert findings(tmp_path) == [("declared/unknown-policy", 15)]
 
 
 def test_a_search_leaves_other_peoples_tenants_alone(tmp_path):
@@ -118,7 +119,7 @@ def test_a_token_is_reported_before_it_expires(tmp_path):
 
 @pytest.mark.parametrize("way", WAYS)
 def test_a_search_finds_the_short_form_and_reports_the_users_line(tmp_path, way):
-    text = WAYS[way]("tenantsByName:\n  shop:\n    expiration: '2099-01-01T00:00:00Z'\n    read: {status: gone}\n")
+    text = WAYS[way](CLOSED + "tenantsByName:\n  shop:\n    expiration: '2099-01-01T00:00:00Z'\n    read: {status: gone}\n")
     write(tmp_path, "access.yaml", text)
     assert findings(tmp_path) == [("declared/bad-status", text.count("\n"))]
 
@@ -162,3 +163,43 @@ def test_an_excerpt_shows_no_other_string_and_no_time_that_is_a_password(tmp_pat
     for entry in ('{typo: "2099-01-01T00:00:00Z-more"}', '{typo: 1, password: "2099-01-01T00:00:00Z"}'):
         report = run("check", write(tmp_path, "values.yaml", f"tenantsByName: {{shop: {entry}}}\n")).stdout.decode()
         assert "'typo'" in report and "2099" not in report
+
+
+def changed(folder, before, after):
+    """Returns the messages of the errors that `check --base` finds. Each side maps names to texts."""
+    for side, files in (("before", before), ("after", after)):
+        for name, text in files.items():
+            write(folder / side, name, text)
+    report = json.loads(run("check", ".", "--base", "../before", "--format=json", cwd=folder / "after").stdout)
+    return [found["message"] for result in report["results"] for found in result["findings"] if found["severity"] == "error"]
+
+
+TEAMS = CLOSED + "tenantsByName:\n  maps: {}\n"
+TYPO = TEAMS + "  mpas: {status: inactive}\n"
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_a_misspelt_revocation_is_an_error_only_at_the_gateway(tmp_path, way):
+    def errors(backend):
+        return changed(tmp_path / backend, *({"a.yaml": WAYS[way](f"backend: {backend}\n{text}")} for text in (TEAMS, TYPO)))
+
+    assert errors("gateway") == ["the tenant 'mpas' was not declared before, so setting it to inactive revokes nothing"]
+    assert errors("admin-api") == []
+
+
+def test_a_revocation_is_no_error_if_other_values_may_declare_the_entry(tmp_path):
+    other = {"b.yaml": "tenantsByName: {mpas: {}}\n"}
+    assert changed(tmp_path / "layers", {"a.yaml": TEAMS} | other, {"a.yaml": TYPO} | other) == []
+    unread = "  valuesFrom: [{kind: ConfigMap, name: more}]\n"
+    assert changed(tmp_path / "unread", *({"a.yaml": WAYS["flux"](text) + unread} for text in (TEAMS, TYPO))) == []
+
+
+@pytest.mark.parametrize(("version", "more", "is_error"), [
+    ("0.7.0", "", True), ("'>=0.6.0'", "", True), ("0.10.0", "", True), ("0.7.0", "    networkPolicy: {enabled: null}\n", True),
+    ("0.7.0", "    networkPolicy: {enabled: false}\n", False), ("0.7.0", "    backend: admin-api\n", False),
+    ("0.7.0", "  valuesFrom: [{kind: ConfigMap, name: more}]\n", False), ("0.6.0", "", False), ("~0.5", "", False)])
+def test_the_network_policy_must_be_chosen_if_all_values_are_known(tmp_path, version, more, is_error):
+    values = "tenantsByName: {maps: {expiration: '2099-01-01T00:00:00Z'}}\n"
+    write(tmp_path, "release.yaml", helm_release("tempo-tenants", values).replace("0.1.0", version) + more)
+    assert [code for code, _ in findings(tmp_path)] == ["values/not-rendered"] * is_error
+    assert findings("--values", write(tmp_path, "layer.yaml", values)) == findings(tmp_path / "layer.yaml") == []

@@ -23,7 +23,7 @@ configs: [{name: config, selector: {}, key: tempo.yaml%s}]
 ])
 def test_the_policy_chooses_the_version_for_a_part_of_tempo_yaml(policy, settings, of_rule, flags, code):
     file = policy(f"mode: enforce\ntempo: {settings}\n" + RULES % of_rule)
-    assert check_json("--values", "--policy", file, *flags, "-", stdin=COMPACTOR)[0] == code
+    assert check_json("--values", "--fail-on=error", "--policy", file, *flags, "-", stdin=COMPACTOR)[0] == code
 
 
 def rate(value, burst=", burst_size_bytes: 9000"):

@@ -44,4 +44,5 @@ def test_other_objects_are_only_accepted_beside_values(tmp_path):
     "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: a}\n---\n" + DEPLOYMENT,
 ])
 def test_values_that_resemble_another_kind_of_file_pass(text):
-    assert run("check", "--values", "-", stdin=text).returncode == 0
+    done = run("check", "--values", "-", stdin=text)
+    assert done.returncode == 0 and b"0 errors" in done.stdout

@@ -29,7 +29,9 @@ def as_config_map(tenants):
 
 
 def as_values(tenants):
-    return flux("2.26.2", values={"multitenancyEnabled": True, "storage": {"trace": s3()}, "per_tenant_overrides": tenants})
+    defaults = {"ingestion": {"rate_limit_bytes": 4000}}  # Tempo's own would break the cap.
+    return flux("2.26.2", values={"multitenancyEnabled": True, "storage": {"trace": s3()}, "overrides": {"defaults": defaults},
+                                  "per_tenant_overrides": tenants})
 
 
 def errors_in(report):

@@ -55,7 +55,8 @@ RESTART = with_container(env=[{"name": "RESTART", "value": "now"}])
 def test_probes_that_move_away_from_ready_pods_are_refused_until_the_port_follows(cluster):
     warnings_of(cluster, CLOSED, config(OTLP | OLD_PORT), component("all", probing(3100)) | READY)
     moved = component("all", probing(3200))
-    assert cluster.write(moved, dry_run=True).is_allowed
+    tried = cluster.write(moved, dry_run=True)
+    assert tried.is_allowed and "real write may be refused" in tried.warnings[-1] and "roll back" not in str(tried.warnings).lower()
     refusal = cluster.write(moved).refusal
     assert CLOSED in refusal and "3100" not in refusal and "already stored" not in refusal
     assert not warnings_of(cluster, CLOSED, config(OTLP), moved)

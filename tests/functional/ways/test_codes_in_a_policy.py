@@ -137,7 +137,7 @@ def report_of(tmp_path, policy):
     """report_of(code, rules) is the exit code and the report for the input that has this code."""
 
     def ask(code, rules=""):
-        flags = ["--format", "json", "--policy", policy(BASE_POLICY + rules)]
+        flags = ["--format", "json", "--fail-on", "error", "--policy", policy(BASE_POLICY + rules)]
         if code in SCANNED:
             with FakeApiServer(None, tmp_path) as api:
                 api.store(*SCANNED[code])

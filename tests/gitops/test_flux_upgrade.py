@@ -1,4 +1,4 @@
-"""The preset `recommended` under Flux, which tries every object in a dry run before it stores any."""
+"""The default policy under Flux, which tries every object in a dry run before it stores any."""
 
 import secrets
 from dataclasses import replace
@@ -11,8 +11,7 @@ from support.sequences.releases import HASHED, START, objects_of
 
 @pytest.fixture
 def namespace(whole_cluster, folder):
-    values = "mode=enforce,failurePolicy=Fail,policy.preset=recommended,readConfigMaps.enabled=true"
-    webhook = Release(whole_cluster, folder / f"chart-{secrets.token_hex(2)}", "--set", values)
+    webhook = Release(whole_cluster, folder / f"chart-{secrets.token_hex(2)}", "--set", "mode=enforce")
     try:
         webhook.start()
         yield whole_cluster.create_namespace("tempo")
