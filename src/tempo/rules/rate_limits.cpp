@@ -4,13 +4,10 @@
 #include <array>
 #include <cstdint>
 #include <string>
-#include <string_view>
 
 #include "tempo/schema/schema.hpp"
-#include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
-#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {
 
@@ -18,11 +15,6 @@ const std::array<const FieldSpec*, 2>& required_rate_limits() {
   static const std::array specs = {Schema::compiled_in().find("ingestion.rate_limit_bytes"),
                                    Schema::compiled_in().find(burst_size_path)};
   return specs;
-}
-
-std::string_view built_in_default(const FieldSpec& limit, Version version) {
-  const auto path = std::string(defaults_prefix).append(limit.path);
-  return config_fields().find(path, version)->default_value;
 }
 
 bool is_positive(const Field* field) {

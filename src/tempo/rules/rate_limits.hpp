@@ -9,7 +9,6 @@
 #include "tempo/schema/schema.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
-#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {
 
@@ -17,9 +16,6 @@ inline constexpr std::string_view burst_size_path = "ingestion.burst_size_bytes"
 
 // Returns the rate and the burst, in that order.
 [[nodiscard]] const std::array<const FieldSpec*, 2>& required_rate_limits();
-
-// Returns the value that Tempo uses if tempo.yaml does not set the limit.
-[[nodiscard]] std::string_view built_in_default(const FieldSpec& limit, Version version);
 
 // Returns whether the field, which may be null, holds an integer above 0.
 [[nodiscard]] bool is_positive(const Field* field);

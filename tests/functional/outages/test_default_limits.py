@@ -1,5 +1,7 @@
 """The defaults in tempo.yaml get the checks of values that a tenant's entry gets."""
 
+import re
+
 import pytest
 from outage_examples import BURST, ENTRY, NO_RATE, NULL, RATE, nested
 from repositories import Report, argo, text
@@ -111,6 +113,14 @@ def test_a_fixed_tenant_for_metrics_is_reported_only_with_multitenancy(tmp_path,
 @pytest.mark.parametrize("overrides", [{}, {"defaults": {}}, {"defaults": {"ingestion": {}}}, {"defaults": {"read": None}}])
 def test_an_omitted_rate_keeps_the_built_in_value(tmp_path, overrides):
     assert codes(tmp_path, {"overrides": overrides}) == []
+
+
+@pytest.mark.parametrize("path", [RATE, BURST])
+@pytest.mark.parametrize("value", [0, -7])
+def test_the_hint_for_a_default_advises_no_value_that_a_policy_could_refuse(tmp_path, path, value):
+    report = Report(tmp_path, {"tempo.yaml": nested(STORAGE | {"overrides.defaults." + path: value})}, ".", "--tempo-version=3.0.3")
+    [hint] = [finding["hint"] for finding in report.findings if finding["code"] == NO_RATE]
+    assert re.findall(r"\d+", hint) == ["0"]
 
 
 def impacts_of_refusals(folder, files):

@@ -131,20 +131,18 @@ class DefaultsChecker {
     const bool is_null = defaults_.field(limit.path) == nullptr;
     const std::string cause = is_null ? "an empty value (null) sets the default " + name + " to 0"
                                       : "the default " + name + " is not above 0";
-    const std::string example =
-        name + ": " + std::string(built_in_default(limit, reading_.version()));
+    // The hint names no value, because only the policy's rules know the allowed ones.
+    const std::string hint = is_null ? "remove the empty key to keep Tempo's own defaults"
+                                     : "set it above 0; this limit cannot be turned off";
     const bool has_burst = !refuses_spans(*required_rate_limits().back());
     const bool is_certain =
         !is_stopped_on_purpose(defaults_) && StartScene(reading_).runs(module::distributor);
-    reading_.report().add(code::overrides_no_rate_limit,
-                          reading_.values().place_for(path_of(limit)), Path{.name = path}, [&] {
-                            return Message{cause + ", so " + describe_refusal(has_burst),
-                                           is_null
-                                               ? "remove the empty key to keep Tempo's own defaults"
-                                               : "write, for example, " + example +
-                                                     "; this limit cannot be turned off"}
-                                .with(outage_if(is_certain));
-                          });
+    reading_.report().add(
+        code::overrides_no_rate_limit, reading_.values().place_for(path_of(limit)),
+        Path{.name = path}, [&] {
+          return Message{cause + ", so " + describe_refusal(has_burst), hint}.with(
+              outage_if(is_certain));
+        });
   }
 
   const ConfigReading& reading_;
