@@ -12,6 +12,7 @@ freed. Exit 1 where anything went wrong.
 import argparse
 import os
 import random
+import re
 import shutil
 import socket
 import statistics
@@ -48,12 +49,12 @@ REQUESTS = {
     "a typo": ("validate", review(overrides(TYPO))),
     "an empty tenant": ("validate", review(overrides("overrides:\n  team-a:\n"))),
     "many duplicates": ("validate", review(overrides(GOOD_TENANT * 2000))),
-    "an update to a typo": ("mutate", review(overrides(TYPO), operation="UPDATE", old=overrides(GOOD_TENANT))),
     "a deletion": ("mutate", review(None, operation="DELETE", old=service())),
     "no request": ("validate", '{"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview"}'),
     "no JSON": ("mutate", "{"),
 }
 READING_REQUESTS = {
+    "an update to a typo": ("mutate", review(overrides(TYPO), operation="UPDATE", old=overrides(GOOD_TENANT))),
     "an image that would not start": ("validate", upgrade()),
     "an image that starts": ("validate", upgrade("good-config")),
     "a missing ConfigMap": ("validate", upgrade("no-config")),
@@ -70,6 +71,11 @@ BROKEN_REQUESTS = [
     b"POST /validate HTTP/1.1\r\n" + b"X: y\r\n" * 2000,
     b"BREW /coffee HTCPCP/1.0\r\n\r\n",
 ]
+
+
+def without_time(answer: bytes) -> bytes:
+    """Removes the time from the record of the last change, because it differs from one answer to the next."""
+    return re.sub(rb'(/last-change\\":\\")\d+', rb"\1", answer)
 
 
 class Soak:
@@ -90,7 +96,7 @@ class Soak:
         name, (phase, body) = random.choice(list((REQUESTS | READING_REQUESTS).items()))
         answer = self.server.post(phase, body, connection)
         self.count("requests")
-        if (answer.status, answer.bytes) not in self.expected[name]:
+        if (answer.status, without_time(answer.bytes)) not in self.expected[name]:
             self.fault(f"wrong answer to {name}: {answer.status} {answer.bytes[:200]}")
 
     def keep_asking(self):
@@ -191,7 +197,7 @@ def answers_at_rest(certs, work, policies, flags):
     for policy in policies:
         with program.Serve(certs, work / f"{policy.stem}.log", "--policy", policy, *flags) as server:
             for name, (phase, body) in READING_REQUESTS.items():
-                expected[name].add((200, server.post(phase, body).bytes))
+                expected[name].add((200, without_time(server.post(phase, body).bytes)))
     return expected
 
 
