@@ -9,7 +9,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "policy/judge/checked_files.hpp"
@@ -90,11 +89,6 @@ bool can_be_completed(const tempo::Tenant& entry) {
 bool can_be_replaced(const tempo::Tenant& entry) {
   return entry.unknown_fields.empty() && entry.unread_fields.empty() &&
          entry.block.find('&') == std::string_view::npos;
-}
-
-std::optional<std::int64_t> positive_duration(const tempo::Field* field) {
-  const auto* number = field == nullptr ? nullptr : std::get_if<std::int64_t>(&field->value.value);
-  return number != nullptr && *number > 0 ? std::optional(*number) : std::nullopt;
 }
 
 class EntryAdviser {
@@ -237,7 +231,8 @@ class EntryAdviser {
     const tempo::Field* field = applying == nullptr ? nullptr : applying->field(retention_field);
     for (const LostSetting& setting : defaults().settings())
       if (applying == nullptr && setting.field.path == retention_field) field = &setting.field;
-    return positive_duration(field) ? positive_duration(field) : defaults().fallback_retention();
+    const auto retention = positive_value(field);
+    return retention ? retention : defaults().fallback_retention();
   }
 
   // An empty entry has no format of its own, so the others decide.

@@ -177,10 +177,13 @@ class LiftedCapsChecker {
 
 }  // namespace
 
-bool has_positive_value(const tempo::Tenant& entry, std::string_view path) {
-  const tempo::Field* field = entry.field(path);
+std::optional<std::int64_t> positive_value(const tempo::Field* field) {
   const auto* number = field == nullptr ? nullptr : std::get_if<std::int64_t>(&field->value.value);
-  return number != nullptr && *number > 0;
+  return number != nullptr && *number > 0 ? std::optional(*number) : std::nullopt;
+}
+
+bool has_positive_value(const tempo::Tenant& entry, std::string_view path) {
+  return positive_value(entry.field(path)).has_value();
 }
 
 bool is_entry_fully_known(const tempo::Tenant& entry) {

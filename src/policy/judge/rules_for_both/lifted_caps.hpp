@@ -3,9 +3,12 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "policy/judge/checked_files.hpp"
+#include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::policy {
@@ -13,6 +16,8 @@ namespace tempo_admission::policy {
 inline constexpr std::array<std::string_view, 2> built_in_caps = {"global.max_bytes_per_trace",
                                                                   "ingestion.max_traces_per_user"};
 
+// Returns the integer in `field` if it is above 0. `field` may be null.
+[[nodiscard]] std::optional<std::int64_t> positive_value(const tempo::Field* field);
 [[nodiscard]] bool has_positive_value(const tempo::Tenant& entry, std::string_view path);
 
 // Returns whether the entry has no variables and no misspelled keys. Either could set a cap that
