@@ -20,9 +20,7 @@ namespace {
 // The API server passes on 4096 characters of warnings. Beyond that it cuts each to 256, and drops
 // the last ones. Source: k8s.io/apiserver, pkg/endpoints/filters/warning.go.
 constexpr std::size_t max_warnings = 10;
-constexpr std::size_t max_warning_bytes = 256;
-constexpr std::size_t max_missing_bytes = 190;   // of the message about what a Service lacks
-constexpr std::size_t max_name_characters = 48;  // where a name must give way to the message
+constexpr std::size_t max_missing_bytes = 190;  // of the message about what a Service lacks
 constexpr std::size_t max_place_characters = 32;
 
 std::string_view prefix(const Finding& finding) {

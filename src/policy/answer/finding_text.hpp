@@ -9,6 +9,10 @@
 
 namespace tempo_admission::policy {
 
+inline constexpr std::size_t max_warning_bytes = 256;
+// A longer name in a warning is shortened, to leave room for the message.
+inline constexpr std::size_t max_name_characters = 48;
+
 // The form of the audit annotations, at most max_bytes:
 // "overrides.yaml:4:7 team-a.ingestion.rate_limit_byte: unknown field [overrides/unknown-field]".
 [[nodiscard]] std::string describe(const Finding& finding, std::size_t max_bytes);

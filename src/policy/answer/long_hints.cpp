@@ -17,14 +17,12 @@
 namespace tempo_admission::policy {
 namespace {
 
-constexpr std::size_t max_line_of_warning = 256;
-
 // Breaks the text after commas into warnings that each start with `subject`.
 std::vector<std::string> wrapped(const std::string& subject, std::string_view text) {
   std::vector<std::string> lines;
   while (!text.empty()) {
     const std::string start = subject + (lines.empty() ? "" : "... ");
-    const std::size_t room = max_line_of_warning - std::min(start.size(), max_line_of_warning - 1);
+    const std::size_t room = max_warning_bytes - std::min(start.size(), max_warning_bytes - 1);
     const std::size_t comma = text.size() <= room ? text.npos : text.rfind(", ", room - 1);
     const std::string_view line = text.substr(0, comma == text.npos ? text.npos : comma + 1);
     lines.push_back(kube::clean_warning(start + std::string(line)));
@@ -35,7 +33,6 @@ std::vector<std::string> wrapped(const std::string& subject, std::string_view te
 
 std::vector<std::string> hint_as_warnings(const Finding& finding, std::string_view object_name,
                                           const std::vector<std::string>& warnings) {
-  constexpr std::size_t max_name_characters = 48;
   const std::string prefix = finding.mode == Mode::warn ? "[warn] " : "";
   const std::string tenant = in_quotes(shortened(shown_tenant(finding.what), max_name_characters));
   const std::string subject =
