@@ -24,4 +24,4 @@ configMapGenerator:
     disableNameSuffixHash: true
 images:
 - name: tempo-admission
-  newTag: 0.7.0
+  newTag: 0.8.0
