@@ -29,6 +29,11 @@ namespace tempo_admission::policy {
          request.object.binary_data().find(key) != request.old_object.binary_data().find(key);
 }
 
+[[nodiscard]] inline bool changes_version_label(const kube::AdmissionRequest& request) {
+  return request.object.labels().find(kube::version_label) !=
+         request.old_object.labels().find(kube::version_label);
+}
+
 // Warnings for the person who made the request: new findings in mode warn or enforce that do not
 // deny, and one line on the errors that the ratchet tolerates. They are few, each safe as an HTTP
 // Warning header. Each names the object, is a whole statement, and has its hint if that fits. The
@@ -51,7 +56,7 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::vector<std::string> confirmed_losses(const Decision& decision,
                                                         std::string_view object_name);
 
-// The first reason of a denial, and its confirmation.
+// The first reason of a denial, its fix, and its confirmation.
 [[nodiscard]] std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings,
                                                           std::string_view object_name,
                                                           const std::string& owners_command = {});

@@ -313,13 +313,18 @@ std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings
                                             std::string_view object_name,
                                             const std::string& owners_command) {
   // It comes first, and leaves the other warnings their room.
+  constexpr std::size_t max_fix_bytes = 400;
   constexpr std::size_t max_way_on_bytes = 900;
   const auto first = std::ranges::find_if(findings, denies);
   if (first == findings.end()) return {};
   Finding refusal = *first;
-  // The way on follows, and the error has the way back.
-  if (!first->loss.confirmation.empty() || !owners_command.empty()) refusal.what.hint.clear();
-  std::vector<std::string> warnings{WarningText(refusal, object_name, " was refused").text()};
+  refusal.what.hint.clear();
+  std::vector<std::string> warnings{WarningText(*first, object_name, " was refused").text()};
+  // Helm may show nothing but these warnings, so a fix that does not fit gets one of its own.
+  const std::string fix = as_sentences(clauses_of(statement_of(*first).advice), first->what.path);
+  if (!fix.empty() && warnings.front() == WarningText(refusal, object_name, " was refused").text())
+    warnings.push_back(
+        one_line(shortened(object_name, max_name_characters) + ": " + fix, max_fix_bytes));
   if (first->loss.confirmation.empty() && owners_command.empty()) return warnings;
   const std::string way_on = owners_command.empty()
                                  ? "To confirm it, add to the policy's suppressions: " +

@@ -160,6 +160,7 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
                          const std::string& owners_command) {
   const Model& model = policy.model();
   std::string note = describe_ignored_confirmations(model, decision);
+  if (const auto advice = rollback_advice(question.request)) note += "\n  " + *advice;
   // Above this note, the denial prints each error together with the suppression that confirms it.
   const auto shows_policy_entry = [](const Finding& finding) {
     return denies(finding) && !finding.loss.confirmation.empty();
@@ -184,6 +185,14 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
   return note + (chart_note.empty()
                      ? advise_revoking_token_despite_errors(model, question, decision)
                      : chart_note);
+}
+
+std::optional<std::string> rollback_advice(const kube::AdmissionRequest& request) {
+  if (!request.is_core("Secret") || request.operation != kube::Operation::update ||
+      request.dry_run || !changes_version_label(request))
+    return std::nullopt;
+  return "The workloads may have been updated already, and may not start with the stored "
+         "tempo.yaml. Roll back now, and upgrade again once this is solved.";
 }
 
 // Returns the advice to restart Tempo's pods after a change of tempo.yaml, with a command if the

@@ -13,6 +13,7 @@
 #include <string>
 
 #include "policy/model/model.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -33,6 +34,11 @@ namespace tempo_admission::policy {
 // there is no advice. `owners_command` is the result of take_owners_command().
 [[nodiscard]] std::string refusal_note(const Policy& policy, const Question& question,
                                        const Decision& decision, const std::string& owners_command);
+
+// Returns the advice to roll back, or nullopt unless the refused request moves a Secret to another
+// version of Tempo. The webhook never reads a Secret, so the workloads that mount it do not wait
+// for it, and their new image may not start with the stored file.
+[[nodiscard]] std::optional<std::string> rollback_advice(const kube::AdmissionRequest& request);
 
 // Returns the advice to restart Tempo's pods, or nullopt if the write does not change tempo.yaml.
 //

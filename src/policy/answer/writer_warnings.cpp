@@ -20,7 +20,6 @@
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
-#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -43,11 +42,6 @@ bool may_repeat_on_every_write(const Finding& finding) {
   const bool depends_on_tempo_version = finding.what.is_of_some_versions;
   return is_in_unlabelled_object(finding) || depends_on_tempo_version ||
          finding.what.code == code::configmap_plaintext_credential.code;
-}
-
-bool changes_version_label(const kube::AdmissionRequest& request) {
-  return request.object.labels().find(kube::version_label) !=
-         request.old_object.labels().find(kube::version_label);
 }
 
 // Returns whether Helm may hide this denial from the user, so that it must be repeated as warnings.
@@ -176,6 +170,7 @@ std::vector<std::string> warnings_for_writer(const Policy& policy, const Questio
       warnings = build_confirmed_loss_warnings(policy, question, decision, name);
   } else if (may_helm_hide_denial(policy.model(), question, decision)) {
     warnings = denial_as_warnings(decision.findings, request.name, owners_command);
+    if (auto advice = rollback_advice(request)) warnings.push_back(*std::move(advice));
   }
   std::ranges::move(
       format_warnings(select_findings_for_warnings(policy.model(), question, decision)),
