@@ -44,9 +44,11 @@ void StoredObjects::report_retention_ignored_by_tempo_2(const discovery::Install
   if (!tempo.overrides.empty())
     setup.texts.push_back({policy::TextFormat::overrides, tempo.overrides});
   for (const discovery::WorkloadContainer& reader : tempo.readers) {
-    if (auto diagnostic = find_retention_ignored_by_tempo_2(policy_, options_.tempo, setup,
-                                                            tempo.config, reader.process))
-      add_finding_to_object(reader.place, *std::move(diagnostic), objects);
+    auto diagnostic = find_retention_ignored_by_tempo_2(policy_, options_.tempo, setup,
+                                                        tempo.config, reader.process);
+    if (!diagnostic) continue;
+    add_finding_to_object(reader.place, *std::move(diagnostic), objects);
+    objects[display_file_name(reader.place.file)].loses_traces_on_restart = true;
   }
 }
 
@@ -90,7 +92,7 @@ void StoredObjects::report_workloads_needing_restart(const discovery::Installati
     const TrackedObject& workload = objects[file];
     const bool is_outdated =
         workload.last_rollout && *workload.last_rollout < key_update_times.at(config->key);
-    if (is_outdated && !reader.process.is_scaled_to_zero() &&
+    if (is_outdated && !reader.process.is_scaled_to_zero() && !workload.loses_traces_on_restart &&
         (!holds_overrides || workload.has_chart_checksum))
       add_finding_to_object(reader.place,
                             restart_needed_diagnostic(config->object, file, options_.tempo.kubectl),

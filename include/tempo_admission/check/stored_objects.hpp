@@ -261,6 +261,7 @@ class StoredObjects {
     // When a workload's pod template was last written.
     std::optional<std::chrono::sys_seconds> last_rollout = {};
     bool has_chart_checksum = false;
+    bool loses_traces_on_restart = false;  // New pods would ignore the retention in tempo.yaml.
     bool is_rollout_complete = false;  // the result of kube::is_rollout_complete()
   };
   using ObjectsByFile = std::map<std::string, TrackedObject>;
