@@ -112,9 +112,9 @@ bool confirms_loss_by_values(const Suppression& entry, const LossCause& cause) {
 // Returns a `newValue` that identifies a change by a digest of the written contents, for use when
 // the changed values cannot be quoted. Examples are "write-0123456789ab" and, for a workload,
 // "rollout-0123456789ab".
-std::string format_write_digest(const char* prefix, const ChangeContext& context) {
+std::string format_write_digest(const char* prefix, const std::string& digest) {
   constexpr std::size_t digits = 12;
-  return prefix + context.digest_of_write.substr(0, digits);
+  return prefix + digest.substr(0, digits);
 }
 
 // Returns whether the suppression identifies exactly this write by its digest.
@@ -126,9 +126,13 @@ bool confirms_loss_by_write_digest(const Suppression& entry, const LossCause& ca
   // A "rollout-" digest cannot confirm a change of volumes, because it does not cover them. They
   // are left out so that all of Tempo's workloads have the same digest, and need only one
   // confirmation.
+  const auto is_digest = [&](const char* prefix, const std::string& digest) {
+    return !digest.empty() && entry.new_value == format_write_digest(prefix, digest);
+  };
   const bool has_matching_digest =
-      entry.new_value == format_write_digest("write-", context) ||
-      (entry.new_value == format_write_digest("rollout-", context) && !cause.is_about_volume());
+      is_digest("write-", context.digest_of_write) ||
+      is_digest("write-", context.digest_of_update) ||
+      (is_digest("rollout-", context.digest_of_write) && !cause.is_about_volume());
   return has_matching_digest &&
          (entry.tenants.empty() || is_one_of(cause.edited_tenant, entry.tenants));
 }
@@ -294,9 +298,13 @@ void attach_suggested_confirmation(std::span<const LossCause> causes, Confirmati
     restrict_confirmation_to_field(causes, entry);
   } else if (std::ranges::all_of(causes, is_visible_removal)) {
     entry.new_value = context.removals->digest_for_removed_tenants(entry.tenants);
+  } else if (context.has_fetched_entries) {
+    // This entry may name no tenant, so it must not cover those that are stored later.
+    entry.new_value = format_write_digest("write-", context.digest_of_update);
   } else {
     const bool is_workload_change = causes.front().evidence.has(Evidence::workload);
-    entry.new_value = format_write_digest(is_workload_change ? "rollout-" : "write-", context);
+    entry.new_value =
+        format_write_digest(is_workload_change ? "rollout-" : "write-", context.digest_of_write);
   }
   finding.loss.owners_entry = format_confirmation_as_key_value_pairs(entry);
   finding.loss.confirmation = format_confirmation_as_policy_yaml(entry);

@@ -324,14 +324,16 @@ std::string hint_to_keep_traces(const LossCause& cause, std::string_view chart_o
   }
 }
 
+std::string format_tenants_command(std::string_view namespace_name) {
+  return ShellCommand{"tempo-admission", "tenants", "--cluster", "-n", namespace_name}.text();
+}
+
 // Returns a hint on how to keep the traces, for a retention that must not be printed. The hint
 // shows neither its value nor the field that sets it.
 std::string hint_without_revealing_retention(const LossCause& cause, std::string_view chart_or_kind,
                                              std::string_view namespace_name) {
   if (cause.may_mention_removed_entry()) return "to keep them, keep the tenant's overrides";
-  const ShellCommand tenants_command{"tempo-admission", "tenants", "--cluster", "-n",
-                                     namespace_name};
-  const std::string where_to_look = " (" + tenants_command.text() + " shows it)";
+  const std::string where_to_look = " (" + format_tenants_command(namespace_name) + " shows it)";
   if (!cause.edited_tenant.empty())
     return "to keep them, set compaction.block_retention in the tenant's overrides to " +
            std::string(cause.may_mention_added_entry() ? "the default" : "its current retention") +
@@ -418,6 +420,21 @@ Diagnostic describe_loss_with_redactions(std::span<const LossCause> causes,
       std::move(message),
       is_retention ? hint_without_revealing_retention(cause, chart_or_kind, namespace_name)
                    : hint_to_keep_traces(cause, /*chart_or_kind=*/std::string_view()));
+  description.from_policy = true;
+  return description;
+}
+
+Diagnostic describe_removal_of_hidden_entries(const LossCause& cause,
+                                              std::string_view namespace_name) {
+  const bool is_certain = cause.is_certain();
+  Diagnostic description = diagnostic(
+      is_certain ? code::change_loses_traces : code::change_not_known, Position(),
+      std::string("this change removes entries from the stored overrides; ") +
+          (is_certain
+               ? "the retention of their tenants would fall, and older traces would be deleted"
+               : "their tenants may lose traces"),
+      "to keep them, put those entries back; to see which, compare your tenants with those that " +
+          format_tenants_command(namespace_name) + " lists");
   description.from_policy = true;
   return description;
 }

@@ -28,6 +28,8 @@ struct ChangeContext {
   // A confirmation normally quotes the changed values. If the values must not be shown, it quotes
   // this hash of the written files instead. The hash may be empty.
   std::string digest_of_write = {};
+  // This hash also covers the stored files, so it confirms nothing once those have changed.
+  std::string digest_of_update = {};
   // The name of the ConfigMap with Tempo's other file, if tempo.yaml and the overrides file are in
   // two ConfigMaps.
   std::string_view neighbour = {};

@@ -32,6 +32,7 @@
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -399,15 +400,24 @@ std::string_view chart_name_of(const kube::Object& object) {
   return label.substr(0, std::max<std::size_t>(label.find_first_of("0123456789"), 1) - 1);
 }
 
+// Returns a digest of the stored and the new files. It includes the stored object's random UID, so
+// that a user who cannot read that object cannot test guesses at its files.
+std::string digest_of_update(const kube::Object& stored, const std::string& digest_of_write) {
+  return crypto::sha256_hex(digest_of_files(stored) + digest_of_write +
+                            std::string(stored.metadata()["uid"].string_or_empty()));
+}
+
 // Builds the context for the findings about losses. A user can confirm a loss by the digest of the
 // files. A write with other errors gets no digest, because fixing those errors would change it.
 ChangeContext build_change_context(const Review& review,
                                    const std::vector<const Diagnostic*>& errors) {
   const kube::AdmissionRequest& request = review.request;
+  const std::string digest = errors.empty() ? digest_of_files(request.object) : "";
   return {.namespace_name = request.namespace_name,
           .writer = chart_name_of(request.object),  // The chart that generates the files.
           .now = review.now,
-          .digest_of_write = errors.empty() ? digest_of_files(request.object) : "",
+          .digest_of_write = digest,
+          .digest_of_update = digest.empty() ? "" : digest_of_update(request.old_object, digest),
           .neighbour = review.neighbour != nullptr ? std::string_view(review.neighbour->name) : "",
           .write = review.write(),
           .config_map = request.is_core("ConfigMap") ? request.name : "",
