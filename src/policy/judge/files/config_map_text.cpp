@@ -5,6 +5,7 @@
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/gzip.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
 namespace tempo_admission::policy {

@@ -2,8 +2,6 @@
 // content.
 #pragma once
 
-#include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,8 +9,6 @@
 #include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/effort.hpp"
-#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
@@ -47,13 +43,5 @@ struct ConfigMapText {
 
 // Returns true if find_texts() would return a value; decodes nothing.
 [[nodiscard]] bool holds_key(const kube::Object& config_map, const std::string& key);
-
-enum class GzipFault : std::uint8_t { not_gzip, too_large, too_costly };
-
-// Unpacks every member of the stream, as Go's gzip.Reader does. Fails as soon as the result exceeds
-// max_bytes, or `effort` is spent: it is charged for each block, which may hold nothing, and for
-// each byte that comes out.
-[[nodiscard]] Result<std::string, GzipFault> gunzip(std::string_view packed, std::size_t max_bytes,
-                                                    Effort& effort);
 
 }  // namespace tempo_admission::policy

@@ -1,4 +1,4 @@
-#include "policy/judge/files/config_map_text.hpp"
+#include "tempo_admission/policy/gzip.hpp"
 
 #include <zlib.h>
 
