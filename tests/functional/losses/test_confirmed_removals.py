@@ -41,3 +41,22 @@ def test_a_digest_of_the_whole_write_confirms_it_too(cluster):
     assert entry["newValue"].startswith("write-")
     cluster.confirm([entry | {"tenants": ["mail"]}])
     assert cluster.write(runtime({"web": 40})).is_allowed
+
+
+def test_the_confirmation_of_a_copy_covers_only_the_stored_version(cluster):
+    refused = cluster.write(preflight_copy_of(runtime({"web": 40})))
+    assert "removes entries" in refused.refusal and "tenants --cluster" in refused.refusal and "mail" not in refused.refusal
+    cluster.confirm(refused.confirmations)
+    assert cluster.write(preflight_copy_of(runtime({"web": 40}))).is_allowed and cluster.write(runtime({"web": 40})).is_allowed
+    cluster.store(runtime({"web": 40, "chat": 90, "shop": 90}))
+    assert not cluster.write(preflight_copy_of(runtime({"web": 40}))).is_allowed
+    assert not cluster.write(runtime({"web": 40})).is_allowed
+
+
+def test_the_confirmation_of_a_copy_cannot_be_reproduced_from_a_guess_at_the_stored_files(cluster):
+    def confirmations(uid):
+        stored = runtime({"mail": 90, "web": 40})
+        cluster.store(stored | {"metadata": stored["metadata"] | {"uid": uid}})
+        return cluster.write(preflight_copy_of(runtime({"web": 40}))).confirmations
+
+    assert confirmations("one") == confirmations("one") != confirmations("another")
