@@ -1,4 +1,5 @@
-# Values for Tempo's chart tempo-distributed, with which the webhook refuses an upgrade before Helm changes anything:
+# Values for Tempo's chart tempo-distributed, with which the webhook refuses an upgrade before anything changes. You need them only with
+# Argo CD, or for a Helm release that is not checked as a whole:
 #
 #   helm upgrade RELEASE grafana-community/tempo-distributed -f values.yaml -f preflight-values.yaml
 #

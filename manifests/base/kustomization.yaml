@@ -16,6 +16,17 @@ resources:
 - network-policy.yaml
 - mutating-webhooks.yaml
 - validating-webhooks.yaml
+patches:
+# Helm's releases contain credentials, and can be refused only if the webhook enforces and reads ConfigMaps. So none is sent until the
+# read-configmaps component finds this label.
+- patch: |-
+    apiVersion: admissionregistration.k8s.io/v1
+    kind: ValidatingWebhookConfiguration
+    metadata:
+      name: tempo-admission
+      labels: {tempo-admission.io/enforces: "true"}
+    webhooks:
+    - {name: releases.tempo-admission.io, rules: null}
 configMapGenerator:
 - name: tempo-admission-policy
   files: [policy.yaml]

@@ -470,3 +470,36 @@ webhooks:
       operator: NotIn
       values: [kube-node-lease, kube-system, tempo-admission]
   objectSelector: {}
+- name: releases.tempo-admission.io
+  clientConfig:
+    service:
+      name: tempo-admission
+      namespace: tempo-admission
+      port: 443
+      path: /validate
+  admissionReviewVersions: [v1]
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  sideEffects: None
+  timeoutSeconds: 10
+  rules:
+  - apiGroups: [""]
+    apiVersions: [v1]
+    resources: [secrets]
+    operations: [CREATE]
+    scope: Namespaced
+  namespaceSelector:
+    matchExpressions:
+    - key: kubernetes.io/metadata.name
+      operator: NotIn
+      values: [kube-node-lease, kube-system, tempo-admission]
+  objectSelector:
+    matchLabels:
+      owner: helm
+    matchExpressions:
+    - key: status
+      operator: In
+      values: [pending-install, pending-upgrade]
+  matchConditions:
+  - name: is-a-listed-release
+    expression: "object.metadata.?labels[?'name'].orValue('').matches('^(tempo|tempo-.*|.*-tempo|.*-tempo-.*)$')"

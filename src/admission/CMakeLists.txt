@@ -3,12 +3,14 @@ add_room(admission
     admitter.cpp
     config_checksum.cpp
     failing_probes.cpp
+    helm_release.cpp
     kinds.cpp
     manifest.cpp
     mounted_files.cpp
     operator_resource.cpp
     parsing_cost.cpp
     pod_template.cpp
+    release_review.cpp
     rollout.cpp
     running_pods.cpp
     test_run.cpp
@@ -18,5 +20,6 @@ add_room(admission
     workload_limits.cpp
     workload_losses.cpp
     workload_warnings.cpp
+    written_config_map.cpp
   PUBLIC check
   PRIVATE crypto nlohmann_json::nlohmann_json)

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "admission/release_review.hpp"
 #include "tempo_admission/admission/kinds.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_value.hpp"
@@ -16,6 +17,7 @@
 #include "tempo_admission/kube/status.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/fetched.hpp"
+#include "tempo_admission/policy/helm_releases.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/probe.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -55,6 +57,10 @@ std::string encode(const kube::AdmissionRequest& request, policy::Decision& deci
   return body;
 }
 
+bool is_checked_release(const policy::Policy& policy, const policy::Question& question) {
+  return !policy::checked_release_name(policy, question).empty();
+}
+
 // The names come from anybody who can send a review, and end up in a URL. One that no ConfigMap can
 // have is never fetched, so the judge finds no entry for it.
 std::vector<std::string> still_wanted(const policy::Policy& policy,
@@ -63,11 +69,25 @@ std::vector<std::string> still_wanted(const policy::Policy& policy,
   if (!question.fetched.may_read_config_maps || !question.fetched.config_maps.empty() ||
       !kube::is_dns_subdomain(question.request.namespace_name))
     return fit;
-  for (std::string& name : config_maps_wanted_for(policy, question))
+  for (std::string& name : is_checked_release(policy, question)
+                               ? list_release_config_maps(policy, question)
+                               : config_maps_wanted_for(policy, question))
     if (fit.size() < max_wanted_config_maps && kube::is_dns_subdomain(name) &&
         std::ranges::find(fit, name) == fit.end())
       fit.push_back(std::move(name));
   return fit;
+}
+
+// The log, the metrics and the Event of a refused release name the refused object, not the Secret.
+void decide_into(Admission& admission, const policy::Policy& policy,
+                 const policy::Question& question) {
+  if (!is_checked_release(policy, question)) {
+    admission.decision = decide_any_kind(policy, question);
+  } else if (auto refusal = review_release(policy, question)) {
+    admission.request = refusal->write.request;
+    admission.decision = std::move(refusal->write.decision);
+    admission.release = std::move(refusal->release);
+  }
 }
 
 // The answer comes first, because the API server drops warnings beyond its limit.
@@ -95,7 +115,7 @@ Admission Admitter::admit(const policy::Policy& policy, kube::Phase phase, kube:
       .request = *request, .phase = phase, .now = now, .fetched = fetched};
   admission.wanted = still_wanted(policy, question);
   if (!admission.wanted.empty()) return admission;
-  admission.decision = decide_any_kind(policy, question);
+  decide_into(admission, policy, question);
   if (policy::is_probe(*request)) answer_probe(policy, phase, admission.decision);
   if (observer) observer->decided();
   if (observer && observer->is_too_late()) return give_up();

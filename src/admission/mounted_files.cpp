@@ -271,9 +271,10 @@ Result<kube::Object> MountedFiles::read_config_map(const std::string& name) {
 }
 
 MountedVerdict MountedFiles::judge(const Workload& workload) {
+  Effort checking_effort(policy::budget_of(rollout_.policy).steps);
   MountedVerdict verdict =
       rollout_.question.fetched.may_read_config_maps
-          ? check_workload_with_config_maps(workload)
+          ? check_workload_with_config_maps(workload, checking_effort)
           : MountedVerdict{.setups = build_setups_from_pod_spec_only(rollout_, workload)};
   // If no tempo.yaml was read, the flags can still be checked against the policy's limits.
   if (!verdict.has_read_tempo_yaml() && policy::has_limits_on_tempo_settings(rollout_.policy))
@@ -281,7 +282,8 @@ MountedVerdict MountedFiles::judge(const Workload& workload) {
   return verdict;
 }
 
-MountedVerdict MountedFiles::check_workload_with_config_maps(const Workload& workload) {
+MountedVerdict MountedFiles::check_workload_with_config_maps(const Workload& workload,
+                                                             Effort& checking_effort) {
   check::ConfigMapsByName config_maps;
   std::map<std::string, std::string> read_failures;
   for (const std::string& name : workload.config_map_names()) {
@@ -291,7 +293,6 @@ MountedVerdict MountedFiles::check_workload_with_config_maps(const Workload& wor
       read_failures.emplace(name, object.error().message);
   }
 
-  Effort checking_effort(policy::budget_of(rollout_.policy).steps);
   check::CheckOptions options = rollout_.check_options();
   options.tempo.budget_and_cache = {.effort = &checking_effort, .cache = &cache_};
   // The ConfigMaps are already in the cluster, so the rules that cover only updates apply too.

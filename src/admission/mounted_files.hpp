@@ -112,6 +112,10 @@ class MountedFiles {
   // Checks the workload together with its mounted files. Each call gets a fresh work budget. If the
   // webhook may not read ConfigMaps, the verdict is based on the pod template alone.
   [[nodiscard]] MountedVerdict judge(const Workload& workload);
+  // Checks the workload's files within a budget that several workloads share. The webhook must have
+  // the right to read ConfigMaps.
+  [[nodiscard]] MountedVerdict check_workload_with_config_maps(const Workload& workload,
+                                                               Effort& checking_effort);
   // Returns the work budget and the parsed files for comparing the old workload with the new one.
   [[nodiscard]] policy::SharedWork comparison_budget_and_cache() {
     return {.effort = &comparison_effort_, .cache = &cache_};
@@ -122,8 +126,6 @@ class MountedFiles {
   [[nodiscard]] Result<kube::Object> read_config_map(const std::string& name);
 
  private:
-  [[nodiscard]] MountedVerdict check_workload_with_config_maps(const Workload& workload);
-
   const Rollout& rollout_;
   std::map<std::string, policy::FetchedObject> parsed_config_maps_;
   tempo::ParseCache cache_;

@@ -126,8 +126,13 @@ bool Workload::has_same_tempo_containers(const Workload& other) const {
 }
 
 std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object& object) {
-  if (!object.present()) return Workload();
   Effort effort(max_pod_steps);
+  return read_workload(rollout, object, effort);
+}
+
+std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object& object,
+                                      Effort& effort) {
+  if (!object.present()) return Workload();
   const ManifestOptions name_and_limits = rollout.manifest_options(max_pod_values, max_pod_bytes);
   auto manifest = build_manifest(object.json(), name_and_limits,
                                  {"spec.template.spec", "spec.volumeClaimTemplates",

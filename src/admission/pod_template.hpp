@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "admission/rollout.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -72,5 +73,8 @@ struct Workload {
 // object is too large. An absent object (the old one of a creation) gives an empty Workload.
 [[nodiscard]] std::optional<Workload> read_workload(const Rollout& rollout,
                                                     const kube::Object& object);
+// The same within a budget that several workloads share.
+[[nodiscard]] std::optional<Workload> read_workload(const Rollout& rollout,
+                                                    const kube::Object& object, Effort& effort);
 
 }  // namespace tempo_admission::admission

@@ -22,6 +22,9 @@
 
 namespace tempo_admission::admission {
 
+struct MountedVerdict;
+struct Workload;
+
 // Collects the findings about one workload or operator resource in `result`. Borrows the policy
 // and the `Question`, which holds the request and the ConfigMaps that were fetched for it.
 struct Rollout {
@@ -74,6 +77,10 @@ struct Rollout {
 void judge_workload(Rollout& rollout);
 // Returns the names of the ConfigMaps to fetch before calling judge_workload().
 [[nodiscard]] std::vector<std::string> list_workload_config_maps(const Rollout& rollout);
+
+// Reports why a workload of a Helm release would not start with the files in `verdict`.
+void check_start_of_planned_workload(Rollout& rollout, const Workload& workload,
+                                     const MountedVerdict& verdict);
 
 // Checks a TempoStack or TempoMonolithic, and adds the findings to the rollout.
 void judge_operator_resource(Rollout& rollout);

@@ -282,7 +282,7 @@ void report_unread_config_maps(Rollout& rollout, const Change& change,
 // the user has sent it. A fetched ConfigMap must stay private, so for an error in a file the user
 // gets only the location and `diagnosis_hint`.
 Diagnostic describe_start_failure(const MountedFinding& reason, const Workload& after,
-                                  const std::string& diagnosis_hint) {
+                                  const std::string& remedy, const std::string& diagnosis_hint) {
   const std::string tempo_name =
       after.image_version().empty() ? "Tempo" : "Tempo " + after.image_version();
   const Diagnostics unknown_flags =
@@ -296,11 +296,10 @@ Diagnostic describe_start_failure(const MountedFinding& reason, const Workload& 
       is_newer_field(reason.code) ? "if the field is right, suppress that finding by its path, or "
                                     "lower its severity in the policy; "
                                   : "";
-  return diagnostic(
-      code::manifest_would_not_start, Position(),
-      tempo_name + " would not start with " + reason.format_location() + " because of " +
-          std::string(reason.code),
-      "store a file that it loads first; " + workaround + "for the cause, " + diagnosis_hint);
+  return diagnostic(code::manifest_would_not_start, Position(),
+                    tempo_name + " would not start with " + reason.format_location() +
+                        " because of " + std::string(reason.code),
+                    remedy + "; " + workaround + "for the cause, " + diagnosis_hint);
 }
 
 bool mounts_all_of(const Workload& workload, const std::set<std::string>& config_map_names) {
@@ -327,8 +326,10 @@ void report_start_failures(Rollout& rollout, const Change& change,
   const std::string diagnosis_hint = format_diagnosis_hint(rollout, change.before, after);
   const policy::EvidenceSet evidence = collect_start_failure_evidence(rollout, change, old_verdict);
   for (const MountedFinding& reason : pick_fatal_findings_to_show(new_verdict.fatal_findings))
-    rollout.add(pod_template_field, describe_start_failure(reason, after, diagnosis_hint),
-                evidence);
+    rollout.add(
+        pod_template_field,
+        describe_start_failure(reason, after, "store a file that it loads first", diagnosis_hint),
+        evidence);
 }
 
 // Runs the checks that need the mounted files, and adds their findings to the review. Returns true
@@ -478,6 +479,17 @@ std::vector<std::string> list_workload_config_maps(const Rollout& rollout) {
   std::vector<std::string> names = change->after->config_map_names();
   for (std::string& name : change->before.config_map_names()) names.push_back(std::move(name));
   return names;
+}
+
+void check_start_of_planned_workload(Rollout& rollout, const Workload& workload,
+                                     const MountedVerdict& verdict) {
+  if (replicas_of(rollout.request.object) == 0) return;
+  for (const MountedFinding& reason : pick_fatal_findings_to_show(verdict.fatal_findings))
+    rollout.add(pod_template_field,
+                describe_start_failure(reason, workload, "correct that file",
+                                       "give that ConfigMap and the output of helm template to "
+                                       "tempo-admission check"),
+                {Evidence::workload});
 }
 
 void judge_workload(Rollout& rollout) {

@@ -30,6 +30,7 @@ add_room(policy
     decide.cpp
     decide_change.cpp
     finding_identity.cpp
+    helm_releases.cpp
     judge/checked_files.cpp
     judge/config_map.cpp
     judge/config_map_under_rule.cpp

@@ -1,6 +1,9 @@
 #include "tempo_admission/policy/decide.hpp"
 
+#include <algorithm>
 #include <exception>
+#include <iterator>
+#include <span>
 #include <utility>
 #include <vector>
 #include "policy/answer/answer.hpp"
@@ -15,7 +18,9 @@
 #include "policy/verdict/excuses.hpp"
 #include "tempo_admission/kube/deletion.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/helm_releases.hpp"
 #include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/policy/planned_write.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::policy {
@@ -92,6 +97,27 @@ Decision concluded(const Policy& policy, const Question& question, ReviewResult 
   Decision decision = conclude(policy, std::move(found));
   answer(policy, question, decision);
   return decision;
+}
+
+Decision refuse_release(const Policy& policy, const Question& question,
+                        std::span<const RefusedWrite> writes) {
+  Decision merged = writes.front().decision;
+  merged.changes.clear();
+  for (const auto& [request, decision] : writes.subspan(1)) {
+    std::ranges::copy(decision.findings, std::back_inserter(merged.findings));
+    std::ranges::copy(decision.files, std::back_inserter(merged.files));
+    std::ranges::copy(decision.warnings, std::back_inserter(merged.warnings));
+    for (const RuleHit& hit : decision.rules)
+      if (std::ranges::count(merged.rules, hit.rule, &RuleHit::rule) == 0)
+        merged.rules.push_back(hit);
+    merged.depends_on_version |= decision.depends_on_version;
+  }
+  const std::string command = take_owners_command(policy, question, merged);
+  merged.denial = denial_of_release(checked_release_name(policy, question), writes, merged,
+                                    refusal_note(policy, question, merged, command));
+  merged.audit_annotations =
+      audit_annotations(merged, policy, question.phase, writes.front().request);
+  return merged;
 }
 
 }  // namespace tempo_admission::policy

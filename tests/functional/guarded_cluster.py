@@ -106,7 +106,7 @@ class GuardedCluster:
             return old["metadata"]["managedFields"][0].get("time")
         return f"{datetime(2026, 1, 1) + timedelta(seconds=next(self.seconds)):%FT%TZ}"
 
-    def write(self, manifest, phases=("mutate", "validate"), dry_run=False, between=None, manager="helm", user="alice"):
+    def write(self, manifest, phases=("mutate", "validate"), dry_run=False, between=None, manager="helm", user="alice", store=True):
         """Creates or updates the object. Annotations that the manifest lacks stay, as with Helm and kubectl apply.
 
         `between` is called with the object after the mutating phase, and may change it as a later webhook does.
@@ -132,6 +132,6 @@ class GuardedCluster:
             apply_patch(response, new)
             if between and phase == "mutate":
                 between(new)
-        if not dry_run and not name.endswith("-preflight"):
+        if store and not dry_run and not name.endswith("-preflight"):
             self.stored[name] = new
         return Written(True, "", warnings, annotations)

@@ -9,6 +9,7 @@ tempo:
   replicationFactor: 1
   expandEnv: auto            # true or false if you know whether Tempo runs with -config.expand-env
   # legacyOverrides: false   # if absent, a tempo.yaml beside the tenants decides
+  # releases: [tempo, "tempo-*", "*-tempo", "*-tempo-*"]   # Helm releases that are checked as a whole
 recognize:
   # Objects of these charts count as labelled app.kubernetes.io/name: tempo.
   charts: [tempo, tempo-distributed, grafana-tempo]

@@ -56,6 +56,15 @@
 request.namespace{{ include "tempo-admission.matchesOneOf" . }}
 {{- end }}
 
+{{/* Takes a list of globs. A dot matches only a dot. */}}
+{{- define "tempo-admission.isListedRelease" -}}
+{{- $patterns := list }}
+{{- range toStrings . }}
+{{- $patterns = append $patterns (regexReplaceAll "[^-A-Za-z0-9*.]" . "?" | replace "." "[.]" | replace "?" "." | replace "*" ".*") }}
+{{- end }}
+{{- join "|" $patterns | printf "object.metadata.?labels[?'name'].orValue('').matches('^(%s)$')" }}
+{{- end }}
+
 {{/*
 The coarse condition of the one mutating webhook for a resource, as merged_condition.cpp writes it. Each selection of
 _rule-webhooks.tpl adds one of its demands. Takes {selections, resource, charts}.

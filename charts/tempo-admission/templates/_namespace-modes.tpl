@@ -37,6 +37,17 @@ The mode of each namespace, by the first line that matches:
   all unlisted namespaces: {{ $unlisted }}
 {{- end }}
 
+{{/* Takes namespaceModes. Empty if they lower the mode of every namespace. */}}
+{{- define "tempo-admission.enforcesSomewhere" -}}
+{{- $isDecided := false }}
+{{- range append . (dict "namespaces" (list "*") "mode" "enforce") }}
+{{- if and (not $isDecided) (kindIs "map" .) (kindIs "slice" .namespaces) }}
+{{- if eq (toString .mode) "enforce" }}enforces{{ end }}
+{{- $isDecided = has "*" .namespaces }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{/* Not empty if one of the globs matches one of the names. Takes [globs, names]. */}}
 {{- define "tempo-admission.matches" -}}
 {{- range $glob := first . }}

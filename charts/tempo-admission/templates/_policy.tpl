@@ -89,7 +89,7 @@ suffix while Helm parses them, which is harmless inside quotes, comments and lon
 
 {{/*
 The policy as far as the chart needs it, as JSON: {extends, mode, recognize, exempt, exemptsUsers, rules, rollouts, namespaceModes,
-refusesLosses, hasRuleForTemposFiles}.
+refusesLosses, hasRuleForTemposFiles, releases}. `releases` is empty unless the policy checks Helm's releases.
 The rules are merged as the program merges them, without those that are off, and have a `section` and a `mode`.
 The presets differ only in annotations, so one file serves for all. The chart cannot read policy.existingConfigMap.
 */}}
@@ -151,9 +151,20 @@ The presets differ only in annotations, so one file serves for all. The chart ca
 {{- $lossMode := dig "lossMode" (ternary "enforce" $mode (has "enforce" $modesOfFiles)) $own | toString }}
 {{- $lossSeverity := ternary $own.severity dict (kindIs "map" $own.severity) | dig "change/loses-traces" "error" | toString }}
 {{- $refusesLosses := and (not (empty $modesOfFiles)) (eq $lossMode "enforce") (eq $lossSeverity "error") }}
+{{- $namespaceModes := ternary $own.namespaceModes list (kindIs "slice" $own.namespaceModes) }}
+{{- $modesOfRefusals := concat $modesOfFiles (list $lossMode $rollouts.workloads) }}
+{{- range ternary $own.retention list (kindIs "slice" $own.retention) }}
+{{- $modesOfRefusals = append $modesOfRefusals (ternary . dict (kindIs "map" .) | dig "mode" $mode | toString) }}
+{{- end }}
+{{- $releases := list }}
+{{- range $rules }}
+{{- if and (eq (toString .secrets) "true") (has "enforce" $modesOfRefusals) (include "tempo-admission.enforcesSomewhere" $namespaceModes) }}
+{{- $releases = ternary $own.tempo dict (kindIs "map" $own.tempo) | dig "releases" (list "tempo" "tempo-*" "*-tempo" "*-tempo-*") }}
+{{- end }}
+{{- end }}
 {{- toJson (dict "mode" $mode "exemptsUsers" (not (empty ($own.exempt).users)) "refusesLosses" $refusesLosses
       "hasRuleForTemposFiles" $hasRuleForTemposFiles "extends" $own.extends "recognize" $recognize "exempt" $exempt "rules" $rules "rollouts" $rollouts
-      "namespaceModes" (ternary $own.namespaceModes list (kindIs "slice" $own.namespaceModes))) }}
+      "namespaceModes" $namespaceModes "releases" (ternary $releases list (kindIs "slice" $releases))) }}
 {{- end }}
 
 {{/* The lower of a list of two modes. */}}

@@ -63,9 +63,14 @@ takes the place of all for a resource as soon as a rule has a webhook of its own
 {{- $mutating = merge $mutating $plain }}
 {{- end }}
 {{- $validating = merge $validating (include "tempo-admission.webhooksOfRollouts" $policy | fromJson) }}
+{{- with $policy.releases }}
+{{- $_ := set $validating "releases" (dict "name" "releases" "resource" "secrets" "operations" (list "CREATE")
+      "labels" (list "owner In helm" "status In pending-install,pending-upgrade")
+      "conditions" (list (dict "name" "is-a-listed-release" "expression" (include "tempo-admission.isListedRelease" .)))) }}
+{{- end }}
 
 {{- $ofPresets := list "services" "overrides" "tenants" "config" "config-secrets" "services-by-chart" "overrides-by-chart" "config-by-chart"
-      "config-secrets-by-chart" "unlabelled" "workloads" "workloads-by-chart" "operator" }}
+      "config-secrets-by-chart" "unlabelled" "workloads" "workloads-by-chart" "operator" "releases" }}
 {{- $printed := dict }}
 {{- range $phase, $webhooks := dict "mutating" $mutating "validating" $validating }}
 {{- $list := list }}
@@ -177,6 +182,9 @@ for a validating webhook that fails open: any longer wait would fail the write a
 {{- if eq $failurePolicy "Ignore" }}
 {{- $_ := set . "failurePolicy" "Ignore" }}
 {{- end }}
+{{- if and (eq .name "releases.tempo-admission.io") (not (include "tempo-admission.sendsReleases" $.root)) }}
+{{- $_ := unset . "rules" }}
+{{- end }}
 {{- if ($values.events).enabled }}
 {{- $_ := set . "sideEffects" "NoneOnDryRun" }}
 {{- end }}
@@ -194,6 +202,15 @@ for a validating webhook that fails open: any longer wait would fail the write a
 {{- end }}
 {{- end }}
 {{- $webhooks | default list | toYaml }}
+{{- end }}
+
+{{/*
+Not empty if the values let the webhook refuse a Helm release, which is the only reason to send it one. The program does not know the
+objectSelector, and so would refuse a release for an object that it never receives.
+*/}}
+{{- define "tempo-admission.sendsReleases" -}}
+{{- $isNarrowed := or .Values.objectSelector.matchLabels .Values.objectSelector.matchExpressions }}
+{{- if and (eq .Values.mode "enforce") (include "tempo-admission.readsConfigMaps" .) (not $isNarrowed) }}sends{{ end }}
 {{- end }}
 
 {{/*

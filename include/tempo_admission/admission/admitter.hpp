@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -32,6 +33,8 @@ class StageObserver {
   [[nodiscard]] virtual bool is_too_late() const { return false; }
 };
 
+struct HelmRelease;
+
 struct Admission {
   // 200; 400 if the body is not an AdmissionReview; 504 if the observer said that it is too late.
   std::uint16_t http_status = 200;
@@ -42,6 +45,8 @@ struct Admission {
   // The ConfigMaps, in the request's namespace, without which there is no answer yet. If there are
   // any, `body` and `decision` are empty: ask again with an entry in Fetched for each name.
   std::vector<std::string> wanted;
+  // Set if a Helm release is refused. `request` is then about one of its objects, which this owns.
+  std::shared_ptr<const HelmRelease> release;
 };
 
 // No review asks for more ConfigMaps than this.

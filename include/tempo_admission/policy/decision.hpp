@@ -219,7 +219,7 @@ struct ReviewResult {
   VersionSource tempo_version_from = VersionSource::fallback;
   tempo::VersionSet loaded_by;      // if that is unknown: the versions known to load the files
   bool depends_on_version = false;  // something stops this Tempo that would not stop another
-  bool is_of_copy = false;          // the object is a preflight copy, which no Tempo reads
+  bool is_of_copy = false;          // a preflight copy or a planned write, which no Tempo reads
   bool lacks_changes = false;       // a file could not be compared, so `changes` is incomplete
 };
 

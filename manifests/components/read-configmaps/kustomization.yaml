@@ -14,3 +14,13 @@ patches:
     - op: add
       path: /spec/egress
       value: [{ports: [{port: 443}, {port: 6443}, {port: 8443}]}]
+# The base sends no Helm release until the webhook can check it.
+- target: {kind: ValidatingWebhookConfiguration, name: tempo-admission, labelSelector: tempo-admission.io/enforces}
+  patch: |-
+    apiVersion: admissionregistration.k8s.io/v1
+    kind: ValidatingWebhookConfiguration
+    metadata:
+      name: tempo-admission
+    webhooks:
+    - name: releases.tempo-admission.io
+      rules: [{apiGroups: [""], apiVersions: [v1], resources: [secrets], operations: [CREATE], scope: Namespaced}]

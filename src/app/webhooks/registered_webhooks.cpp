@@ -9,6 +9,7 @@
 #include "app/input_file.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/json_conversion.hpp"
+#include "tempo_admission/policy/helm_releases.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
 namespace tempo_admission::app {
@@ -155,8 +156,10 @@ std::vector<std::string> describe_by_reason(const std::vector<policy::Unsent>& a
 std::vector<std::string> missing_optional_webhooks(const policy::Policy& policy,
                                                    const RegisteredConfigurations& registered) {
   std::vector<std::string> missing;
+  // No object goes unchecked without the webhook for releases.
   for (const policy::Webhook& webhook : policy::webhooks_for(policy).validating)
-    if (is_optional(webhook) && !registered.names.contains(webhook.name))
+    if (is_optional(webhook) && webhook.name != policy::releases_webhook &&
+        !registered.names.contains(webhook.name))
       missing.push_back(webhook.name);
   return missing;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -11,6 +12,7 @@
 #include "tempo_admission/kube/status.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/planned_write.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
@@ -22,6 +24,12 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::optional<kube::Status> denial_of(const Decision& decision,
                                                     const kube::AdmissionRequest& request,
                                                     const std::string& note = {});
+
+// The same for a Helm release, with a list of errors for each write. `merged` has the findings of
+// all writes.
+[[nodiscard]] kube::Status denial_of_release(std::string_view release,
+                                             std::span<const RefusedWrite> writes,
+                                             const Decision& merged, const std::string& note);
 
 // Whether the write adds, changes or removes this key of a ConfigMap or Secret.
 [[nodiscard]] inline bool changes_key(const kube::AdmissionRequest& request, std::string_view key) {

@@ -189,14 +189,32 @@ std::uint16_t code_of(const Denying& denying, const kube::AdmissionRequest& requ
   return is_about_content && request.operation == kube::Operation::create ? 422 : 403;
 }
 
+Denying denying_findings(const Decision& decision) {
+  Denying denying;
+  for (const auto& finding : decision.findings)
+    if (denies(finding) && !repeats_a_loss(finding, denying)) denying.push_back(&finding);
+  return denying;
+}
+
 }  // namespace
+
+kube::Status denial_of_release(std::string_view release, std::span<const RefusedWrite> writes,
+                               const Decision& merged, const std::string& note) {
+  constexpr std::uint16_t forbidden = 403;
+  std::string message = "nothing was applied, because the release " + in_quotes(release) +
+                        " was checked as a whole first.";
+  for (const auto& [request, decision] : writes)
+    message += '\n' + message_of(denying_findings(decision), decision, request);
+  return {.code = forbidden,
+          .reason = std::string(kube::status_reason(forbidden)),
+          .message = without_deleting_phrases(message +
+                                              ending_of(denying_findings(merged), merged, note))};
+}
 
 std::optional<kube::Status> denial_of(const Decision& decision,
                                       const kube::AdmissionRequest& request,
                                       const std::string& note) {
-  Denying denying;
-  for (const auto& finding : decision.findings)
-    if (denies(finding) && !repeats_a_loss(finding, denying)) denying.push_back(&finding);
+  const Denying denying = denying_findings(decision);
   if (denying.empty()) return std::nullopt;
 
   kube::Status status;

@@ -192,7 +192,7 @@ std::optional<std::string> rollback_advice(const kube::AdmissionRequest& request
       request.dry_run || !changes_version_label(request))
     return std::nullopt;
   return "The workloads may have been updated already, and may not start with the stored "
-         "tempo.yaml. Roll back now, and upgrade again once this is solved.";
+         "tempo.yaml. Roll back now (Helm 3 may need two attempts), and then upgrade again.";
 }
 
 // Returns the advice to restart Tempo's pods after a change of tempo.yaml, with a command if the

@@ -1,5 +1,6 @@
 #include "policy/judge/config_map.hpp"
 
+#include <cstdint>
 #include <optional>
 #include <utility>
 
@@ -66,7 +67,9 @@ ReviewResult check_write(Review review, TextEffort& effort) {
   std::optional<ChangeHistory> history;
   if (records_changes(review)) review.history = &history.emplace(review);
 
+  const std::uint64_t neighbour_steps = neighbour ? neighbour->effort.left() : 0;
   ReviewResult result = run_stages_for_each_reading(review, effort);
+  if (neighbour) effort.spent_on_neighbours += neighbour_steps - neighbour->effort.left();
 
   // These checks are about the whole object, and depend on what the rules have found.
   note_files_under_other_keys(review, result);

@@ -65,7 +65,7 @@ std::vector<Neighbours> read_neighbours(const Location& location) {
 TempoSettings read_tempo(const Location& location) {
   const Section section(location,
                         {"version", "versions", "defaultVersion", "replicationFactor", "expandEnv",
-                         "legacyOverrides", "neighbours", "forwarders", "extensions"});
+                         "legacyOverrides", "neighbours", "releases", "forwarders", "extensions"});
   TempoSettings tempo;
   if (const auto p = section.find("version"); p && p->node.text() != "auto")
     tempo.from_policy = read_version(*p);
@@ -77,6 +77,7 @@ TempoSettings read_tempo(const Location& location) {
         p->node.text() == "auto" ? std::nullopt : read_bool_as(*p, "true, false or auto");
   section.read("legacyOverrides", tempo.legacy_overrides, read_bool);
   section.read("neighbours", tempo.neighbours, read_neighbours);
+  section.read("releases", tempo.helm_releases, read_name_globs, NameOf::object);
   section.read("forwarders", tempo.forwarders, read_strings);
   section.read("extensions", tempo.extensions, read_strings);
   return tempo;

@@ -54,6 +54,8 @@ struct TempoSettings {
   std::optional<bool> expand_env = false;  // nullopt: `auto`, files are read both ways
   std::optional<bool> legacy_overrides;    // nullopt: a tempo.yaml beside the tenants decides
   std::vector<Neighbours> neighbours;      // they win over the names of the chart
+  // The names of the Helm releases that are checked as a whole. "tempo*" would match Temporal.
+  Globs helm_releases = {"tempo", "tempo-*", "*-tempo", "*-tempo-*"};
   std::vector<std::string> forwarders;
   std::vector<std::string> extensions;  // keys of those that this build registers
 };

@@ -41,12 +41,16 @@ std::string is_of_charts(const std::string& object, const std::vector<kube::Char
          ")-v?[0-9]+([._]|$)'))";
 }
 
-std::string matches_one_of(const std::vector<std::string>& globs) {
+// `dot` is the pattern for a dot in a glob.
+std::string matches_one_of(const std::vector<std::string>& globs, std::string_view dot = ".") {
   std::vector<std::string> patterns;
   for (const std::string& glob : globs) {
     std::string& pattern = patterns.emplace_back();
     for (const char c : glob) {
-      pattern += is_letter_or_digit(c) || c == '-' ? c : '.';
+      if (c == '.')
+        pattern += dot;
+      else
+        pattern += is_letter_or_digit(c) || c == '-' ? c : '.';
       if (c == '*') pattern += c;
     }
   }
@@ -159,6 +163,11 @@ MatchCondition name_condition(std::string_view resource, const std::vector<std::
 
 MatchCondition namespace_condition(const std::vector<std::string>& globs) {
   return {"is-in-the-namespace", "request.namespace" + matches_one_of(globs)};
+}
+
+MatchCondition release_condition(const std::vector<std::string>& globs) {
+  return {"is-a-listed-release",
+          "object.metadata.?labels[?'name'].orValue('')" + matches_one_of(globs, "[.]")};
 }
 
 MatchCondition own_chart_condition(const std::string& chart) {

@@ -38,6 +38,8 @@ using DataKeys = std::set<std::string, std::less<>>;
 [[nodiscard]] MatchCondition name_condition(std::string_view resource,
                                             const std::vector<std::string>& globs);
 [[nodiscard]] MatchCondition namespace_condition(const std::vector<std::string>& globs);
+// The new Secret holds a Helm release with one of these names. A dot matches only a dot.
+[[nodiscard]] MatchCondition release_condition(const std::vector<std::string>& globs);
 // These two are about the new or the stored object. The chart may have any version.
 [[nodiscard]] MatchCondition own_chart_condition(const std::string& chart);
 [[nodiscard]] std::string label_test(const std::string& key, const std::vector<std::string>& globs);

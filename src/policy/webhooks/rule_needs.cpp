@@ -8,6 +8,7 @@
 #include "policy/judge/files/unlabelled.hpp"
 #include "policy/model/service_rule.hpp"
 #include "policy/webhooks/shared_webhooks.hpp"
+#include "tempo_admission/policy/helm_releases.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::policy {
@@ -210,8 +211,8 @@ std::vector<std::string> webhook_names() {
     if (kind.secrets_webhook.name != nullptr) labelled.emplace_back(kind.secrets_webhook.name);
   auto all = labelled;
   for (const auto& name : labelled) all.push_back(by_chart_name(name));
-  all.insert(all.end(),
-             {for_unlabelled.name, for_workloads, by_chart_name(for_workloads), for_operator});
+  all.insert(all.end(), {for_unlabelled.name, for_workloads, by_chart_name(for_workloads),
+                         for_operator, releases_webhook});
   return all;
 }
 
@@ -246,6 +247,16 @@ std::vector<Webhook> webhooks_for_rollouts(const Model& model) {
           by_chart(webhook, webhook.objects.requirements.back(), rule.filter.tempo_charts));
   }
   return all;
+}
+
+std::optional<Webhook> webhook_for_releases(const Policy& policy) {
+  if (!checks_releases(policy)) return std::nullopt;
+  return Webhook{.name = releases_webhook,
+                 .resource = "secrets",
+                 .operations = only_operation(kube::Operation::create),
+                 .namespaces = judged_namespaces(policy.model()),
+                 .objects = pending_release_labels(),
+                 .conditions = {release_condition(policy.model().tempo.helm_releases)}};
 }
 
 }  // namespace tempo_admission::policy

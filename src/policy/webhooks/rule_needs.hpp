@@ -2,6 +2,7 @@
 // that.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,5 +33,9 @@ struct RuleNeeds {
 
 // For workloads and for the resources of tempo-operator. They only validate.
 [[nodiscard]] std::vector<Webhook> webhooks_for_rollouts(const Model& model);
+
+// For the Secrets of Helm's releases, unless the policy checks none. It only validates, and never
+// fails closed.
+[[nodiscard]] std::optional<Webhook> webhook_for_releases(const Policy& policy);
 
 }  // namespace tempo_admission::policy

@@ -57,6 +57,8 @@ RegisteredWebhooks webhooks_for(const Policy& policy) {
   for (const RuleNeeds& needs : all) validating.emplace(needs.sent_by.name, needs.sent_by);
   for (const Webhook& webhook : webhooks_for_rollouts(policy.model()))
     validating.emplace(webhook.name, webhook);
+  if (const auto webhook = webhook_for_releases(policy))
+    validating.emplace(webhook->name, *webhook);
   for (const char* resource : {"services", "configmaps"})
     add_mutating(policy.model(), resource, all, mutating);
   return {in_written_order(std::move(mutating)), in_written_order(std::move(validating))};

@@ -63,7 +63,7 @@ def test_it_fails_open_unless_asked_otherwise_and_services_always_do():
         "services-by-chart.tempo-admission.io": "Ignore", "overrides-by-chart.tempo-admission.io": "Fail",
         "config-by-chart.tempo-admission.io": "Fail", "unlabelled.tempo-admission.io": "Ignore",
         "workloads.tempo-admission.io": "Ignore", "workloads-by-chart.tempo-admission.io": "Ignore",
-        "operator.tempo-admission.io": "Ignore"}
+        "operator.tempo-admission.io": "Ignore", "releases.tempo-admission.io": "Ignore"}
 
 
 def test_the_webhook_is_where_it_is_said_to_be(tmp_path):
@@ -118,7 +118,8 @@ def test_a_policy_of_ones_own_gets_webhooks_of_its_own(policy):
 def test_no_condition_is_about_annotations_or_users_and_only_warnings_depend_on_a_name():
     for configuration in printed():
         for webhook in configuration["webhooks"]:
-            words = ["annotations", "request"] + ([] if webhook["name"].startswith("unlabelled.") else ["name"])
+            # The objects of a release are checked again, so a client gains nothing by its name.
+            words = ["annotations", "request"] + ([] if webhook["name"].startswith(("unlabelled.", "releases.")) else ["name"])
             for condition in webhook.get("matchConditions", []):
                 assert not any(word in condition["expression"] for word in words), condition
 

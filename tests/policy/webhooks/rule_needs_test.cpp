@@ -49,7 +49,9 @@ TEST(WebhookForms, HaveNamesOfTheirOwn) {
   for (const auto& name : webhook_names()) EXPECT_TRUE(names.insert(name).second);
   constexpr std::size_t of_services_and_secrets = 2;
   constexpr std::size_t of_rollouts = 3;  // two for workloads, and one for the operator
-  EXPECT_EQ(names.size(), 2 * (text_kinds.size() + of_services_and_secrets) + 1 + of_rollouts);
+  constexpr std::size_t of_unlabelled_and_releases = 2;
+  EXPECT_EQ(names.size(), 2 * (text_kinds.size() + of_services_and_secrets) +
+                              of_unlabelled_and_releases + of_rollouts);
 }
 
 }  // namespace

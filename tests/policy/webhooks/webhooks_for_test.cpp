@@ -35,13 +35,15 @@ std::vector<std::string> operations_of(const Webhook& webhook) {
 
 TEST(WebhooksFor, TheDefaultPolicyStartWithThoseByLabel) {
   const auto webhooks = validating_for(default_policy());
-  ASSERT_THAT(webhooks, SizeIs(13));
+  ASSERT_THAT(webhooks, SizeIs(14));
   EXPECT_EQ(webhooks[0].name, "services.tempo-admission.io");
   EXPECT_EQ(webhooks[1].name, "overrides.tempo-admission.io");
   EXPECT_EQ(webhooks[2].name, "tenants.tempo-admission.io");
   EXPECT_EQ(webhooks[3].name, "config.tempo-admission.io");
-  for (const auto& webhook : webhooks)
-    EXPECT_THAT(operations_of(webhook), ElementsAre("CREATE", "UPDATE"));
+  for (std::size_t i = 0; i + 1 < webhooks.size(); ++i)
+    EXPECT_THAT(operations_of(webhooks[i]), ElementsAre("CREATE", "UPDATE"));
+  EXPECT_EQ(webhooks.back().name, "releases.tempo-admission.io");
+  EXPECT_THAT(operations_of(webhooks.back()), ElementsAre("CREATE"));
   const auto& label = webhooks[0].objects.requirements;
   ASSERT_THAT(label, SizeIs(1));
   EXPECT_EQ(label.front().key, "app.kubernetes.io/name");

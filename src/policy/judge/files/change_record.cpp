@@ -245,10 +245,11 @@ bool records_changes(const Review& review) {
 }
 
 void keep_record(const Review& review, ReviewResult& result) {
-  if (review.is_of_copy || result.rules.empty()) return;
+  if (result.rules.empty()) return;
   const bool is_enforced = review.model.loss_mode == Mode::enforce;
   if (review.phase == kube::Phase::validate) {
-    if (is_enforced) add_object_problem(review, review.history->check(), result);
+    if (is_enforced && !review.is_of_copy)
+      add_object_problem(review, review.history->check(), result);
   } else if (auto patch = review.history->patch()) {
     (is_enforced ? result.patch : result.would_patch).push_back(*std::move(patch));
   }

@@ -187,6 +187,7 @@ struct TextEffort {
                     ? *review.terms.budget_and_cache.effort
                     : own),
         for_stored(steps_for(review)) {}
+  explicit TextEffort(std::uint64_t steps) : own(steps), for_new(own), for_stored(steps) {}
 
   // Describing thousands of findings takes more than the budget of a review.
   static std::uint64_t steps_for(const Review& review) {
@@ -198,6 +199,7 @@ struct TextEffort {
   Effort own;  // unless the caller brings one
   Effort& for_new;
   Effort for_stored;
+  std::uint64_t spent_on_neighbours = 0;  // They have budgets of their own.
 };
 
 // What one review reads in one way, new and stored. `effort` must outlive it.

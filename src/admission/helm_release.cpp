@@ -1,0 +1,100 @@
+#include "admission/helm_release.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/json_conversion.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/gzip.hpp"
+#include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/value.hpp"
+
+namespace tempo_admission::admission {
+namespace {
+
+// These limits are documented in docs/limits.md.
+constexpr std::size_t max_release_bytes = 8U << 20;
+constexpr std::size_t max_manifest_bytes = 4U << 20;
+constexpr std::size_t max_manifest_nodes = 250'000;
+
+// Helm compresses the JSON with gzip and encodes it in Base64, and the Secret encodes it again.
+std::optional<std::string> unpack_release(const kube::Object& secret, Effort& budget) {
+  const auto helm_encoded = decode_base64(secret.binary_data().find("release").value_or(""));
+  const auto compressed = decode_base64(helm_encoded.value_or(""));
+  auto json = policy::gunzip(compressed.value_or(""), max_release_bytes, budget);
+  return json ? std::optional(*std::move(json)) : std::nullopt;
+}
+
+// Returns the manifest's documents as a JSON array. Aliases may multiply their size.
+std::optional<std::string> manifest_as_json(std::string_view manifest, Effort& budget) {
+  constexpr std::uint64_t instructions_per_json_byte = 100;
+  const auto documents = yaml::read_all(manifest, {.max_bytes = max_manifest_bytes,
+                                                   .max_nodes = max_manifest_nodes,
+                                                   .max_depth = 100,
+                                                   .effort = &budget});
+  if (!documents) return std::nullopt;
+  std::string json = "[null";
+  for (const yaml::Document& document : *documents) {
+    if (!document.root()) continue;
+    const auto value = yaml::to_value(document.root(), {.max_values = max_manifest_nodes,
+                                                        .max_text_bytes = max_manifest_bytes,
+                                                        .effort = &budget});
+    if (!value) return std::nullopt;
+    const std::string text = check::json_text(*value);
+    if (!budget.spend(steps_of(text.size() * instructions_per_json_byte), "reading a release"))
+      return std::nullopt;
+    json.append(",").append(text);
+  }
+  return json + ']';
+}
+
+// `default_namespace` is where Helm puts an object that names no namespace.
+void add_objects(kube::JsonValue list, std::string_view default_namespace,
+                 std::string_view secret_namespace, HelmRelease& release) {
+  for (const auto& [index, json] : list) {
+    const kube::Object object(json);
+    const std::string_view kind = json["kind"].string_or_empty();
+    const std::string_view api_version = json["apiVersion"].string_or_empty();
+    if (kind.ends_with("List"))
+      add_objects(json["items"], default_namespace, secret_namespace, release);
+    const std::string_view own_namespace = object.namespace_name();
+    if ((own_namespace.empty() ? default_namespace : own_namespace) != secret_namespace) continue;
+    if (api_version == "apps/v1") release.workloads.push_back(object);
+    if (api_version == "v1" && kind == "ConfigMap") release.config_maps.push_back(object);
+    if (api_version == "v1" && kind == "Secret") release.secrets.push_back(object);
+  }
+}
+
+}  // namespace
+
+std::unique_ptr<HelmRelease> decode_helm_release(const kube::AdmissionRequest& request,
+                                                 Effort& budget) {
+  const auto text = unpack_release(request.object, budget);
+  if (!text) return nullptr;
+  kube::JsonReader reader;
+  const kube::JsonValue json = reader.read({*text}).value_or(kube::JsonValue());
+  // These charts revoke tokens and repair the webhook, which nothing may hold up.
+  if (is_one_of(json["chart"]["metadata"]["name"].string_or_empty(),
+                {"tempo-tenants", "tempo-admission"}))
+    return nullptr;
+  const auto manifest = manifest_as_json(json["manifest"].string_or_empty(), budget);
+  if (!manifest) return nullptr;
+  auto release = std::make_unique<HelmRelease>();
+  // Flux can store the Secret in another namespace than that of the release.
+  add_objects(release->reader.read({*manifest}).value_or(kube::JsonValue()),
+              json["namespace"].string().value_or(request.namespace_name), request.namespace_name,
+              *release);
+  return release;
+}
+
+}  // namespace tempo_admission::admission
