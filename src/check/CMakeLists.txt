@@ -82,6 +82,7 @@ add_room(check
     stored_locations.cpp
     stored_objects.cpp
     stored_services.cpp
+    unchecked_releases.cpp
     unguarded_objects.cpp
   PUBLIC policy discovery nlohmann_json::nlohmann_json
   PRIVATE PkgConfig::re2)

@@ -215,6 +215,7 @@ void StoredObjects::add_workload(const IncomingObject& item) {
   const kube::Object pod(item.request.object.json()["spec"]["template"]);
   TrackedObject& tracked = track(item, item.request.namespace_name);
   tracked.is_workload = true;
+  record_release_if_unchecked(item.request.object);
   pod_labels_.add(item.request.namespace_name, item.file(), labels_as_json(pod));
   tracked.last_rollout = kube::last_write_time_of(item.request.object, {"spec", "template"});
   tracked.is_rollout_complete = kube::is_rollout_complete(item.request.object);
@@ -252,6 +253,7 @@ void StoredObjects::add_config_map(const IncomingObject& item) {
   const kube::Object& object = item.request.object;
   TrackedObject& tracked = track(item, item.request.namespace_name);
   tracked.key_update_times = key_update_times(object);
+  if (is_recognized_as_tempo_object(policy_, object)) record_release_if_unchecked(object);
   tracked.has_team_limits = object.labels().find("app.kubernetes.io/component") == "tenant-limits";
   if (object.annotations().find(tempo::backend_annotation) == tempo::gateway_backend)
     namespaces_with_tokens_.emplace(item.request.namespace_name);

@@ -94,6 +94,8 @@ struct InstalledWebhook {
   bool annotates = false;
   // False if the webhook is known not to receive workloads, or not to read their ConfigMaps.
   bool checks_workloads = true;
+  // False if the webhook is known not to receive Helm's releases, or not to read ConfigMaps.
+  bool checks_releases = true;
   // If this is set, the scan checks the same objects under that policy too.
   std::optional<ReplacedPolicy> replaced = {};
 };
@@ -188,6 +190,8 @@ struct ScanResults {
   std::map<std::string, EnforcementReadiness> namespaces;  // only namespaces with Tempo objects
   std::vector<UnannotatedService> to_annotate;  // empty unless InstalledWebhook::annotates is set
   std::set<std::string> unlisted_kinds;         // optional kinds that were skipped
+  // The Helm releases of Tempo that are not checked as a whole, as "NAMESPACE/NAME", by reason.
+  std::map<std::string, std::set<std::string>> unchecked_releases;
   // How many objects each rule and each limit of the user's policy applies to.
   std::vector<policy::Reach> reach;
   std::vector<policy::PolicyException> suppressions;  // the suppressions that were used
@@ -262,13 +266,14 @@ class StoredObjects {
     std::optional<std::chrono::sys_seconds> last_rollout = {};
     bool has_chart_checksum = false;
     bool loses_traces_on_restart = false;  // New pods would ignore the retention in tempo.yaml.
-    bool is_rollout_complete = false;  // the result of kube::is_rollout_complete()
+    bool is_rollout_complete = false;      // the result of kube::is_rollout_complete()
   };
   using ObjectsByFile = std::map<std::string, TrackedObject>;
 
   void set_up_comparison(const ReplacedPolicy& replaced);
   [[nodiscard]] Result<void> add_under_own_policy(const StoredKind& kind, std::string_view json);
   void add_workload(const IncomingObject& item);
+  void record_release_if_unchecked(const kube::Object& object);
   void add_config_map(const IncomingObject& item);
   void check_confirmations_config_map(const IncomingObject& item);
   void add_service(const IncomingObject& item);

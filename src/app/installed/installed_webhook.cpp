@@ -26,6 +26,7 @@
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/kube/status.hpp"
+#include "tempo_admission/policy/helm_releases.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
@@ -382,9 +383,13 @@ Result<std::optional<InstalledPolicy>, PolicyLookupError> find_installed_policy(
       .namespaces = selector_shared_by_all_webhooks(*registration, "namespaceSelector"),
       .objects = selector_shared_by_all_webhooks(*registration, "objectSelector"),
       .mode = read_webhook_mode(container, *ready)};
-  webhook.checks_workloads =
-      container.is_boolean_flag_set("--read-configmaps", "TEMPO_ADMISSION_READ_CONFIGMAPS") &&
-      read_active_webhooks(*registration).names.contains("workloads.tempo-admission.io");
+  if (container.is_boolean_flag_set("--read-configmaps", "TEMPO_ADMISSION_READ_CONFIGMAPS")) {
+    const ActiveWebhooks active = read_active_webhooks(*registration);
+    webhook.checks_workloads = active.names.contains("workloads.tempo-admission.io");
+    webhook.checks_releases = active.names.contains(policy::releases_webhook);
+  } else {
+    webhook.checks_workloads = webhook.checks_releases = false;
+  }
   drop_requirements_for_exempt_namespaces(ready->exempt_namespaces, webhook.namespaces);
   return InstalledPolicy{
       std::string(deployment->namespace_name()) + '/' + std::string(deployment->name()),

@@ -127,6 +127,10 @@ Lines describe_unchecked_namespaces_and_workloads(const ClusterReport& report) {
     lines.push_back("Some objects are not checked, because their webhooks are missing: " +
                     first_few(report.webhook->unsent.missing_webhooks, 1) +
                     ". Upgrade the release to register them.");
+  for (const auto& [reason, names] : report.scan.unchecked_releases)
+    lines.push_back("A refusal can leave the Helm release " +
+                    first_few(Lines(names.begin(), names.end()), max_names_in_reason) +
+                    " half applied. It is not checked as a whole, because " + reason + '.');
   return lines;
 }
 

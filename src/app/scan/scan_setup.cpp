@@ -37,6 +37,7 @@ ScanSetup set_up_with_installed_policy(ScanCommand command, InstalledPolicy inst
   command.webhook.namespaces = installed.webhook.namespaces;
   command.webhook.objects = installed.webhook.objects;
   command.webhook.checks_workloads = installed.webhook.checks_workloads;
+  command.webhook.checks_releases = installed.webhook.checks_releases;
   if (!command.webhook.mode) command.webhook.mode = installed.webhook.mode;
   command.policy = installed.choice;
   command.policy.source = installed.deployment;
