@@ -424,17 +424,22 @@ Diagnostic describe_loss_with_redactions(std::span<const LossCause> causes,
   return description;
 }
 
-Diagnostic describe_removal_of_hidden_entries(const LossCause& cause,
-                                              std::string_view namespace_name) {
+Diagnostic describe_removal_of_fetched_entries(const LossCause& cause,
+                                               std::string_view namespace_name) {
   const bool is_certain = cause.is_certain();
+  // A confirmation has to name the entry "*", so its removal is no secret.
+  const bool is_wildcard = cause.edited_tenant == "*";
+  const std::string removed = is_wildcard ? "the entry '*'" : "entries";
+  const std::string command = format_tenants_command(namespace_name);
   Diagnostic description = diagnostic(
       is_certain ? code::change_loses_traces : code::change_not_known, Position(),
-      std::string("this change removes entries from the stored overrides; ") +
-          (is_certain
-               ? "the retention of their tenants would fall, and older traces would be deleted"
-               : "their tenants may lose traces"),
-      "to keep them, put those entries back; to see which, compare your tenants with those that " +
-          format_tenants_command(namespace_name) + " lists");
+      "this change removes " + removed + " from the stored overrides; " +
+          (is_certain ? "a retention would fall, and older traces would be deleted"
+                      : "traces may be lost"),
+      is_wildcard ? "to keep them, put that entry back (" + command + " shows it)"
+                  : "to keep them, put those entries back; to see which, compare your tenants "
+                    "with those that " +
+                        command + " lists");
   description.from_policy = true;
   return description;
 }

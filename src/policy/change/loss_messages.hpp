@@ -46,8 +46,8 @@ namespace tempo_admission::policy {
                                                        std::string_view namespace_name);
 
 // Says that the change removes tenants which only the fetched ConfigMap has, and how to see which.
-[[nodiscard]] Diagnostic describe_removal_of_hidden_entries(const LossCause& cause,
-                                                            std::string_view namespace_name);
+[[nodiscard]] Diagnostic describe_removal_of_fetched_entries(const LossCause& cause,
+                                                             std::string_view namespace_name);
 
 // Like describe_loss(), but for a retention that is in a Secret. Shows no tenant and no duration.
 [[nodiscard]] Diagnostic describe_retention_loss_in_secret(const LossCause& cause);

@@ -68,10 +68,6 @@ bool confirmation_needs_unprintable_data(const LossCause& cause) {
   return cause.hidden.after || is_edited_tenant_name_hidden(cause);
 }
 
-bool removes_hidden_entry(const LossCause& cause) {
-  return cause.removes_overrides && is_edited_tenant_name_hidden(cause);
-}
-
 bool edits_tenant_overrides(const LossCause& cause) {
   return !cause.edited_tenant.empty();
 }
@@ -220,8 +216,8 @@ Diagnostic describe_cause_group(const CauseGroup& group, const ChangeContext& co
     widened.emplace(causes.front()).affects = LossCause::AffectedTenants::all_without_retention;
     causes = std::span(&*widened, 1);
   }
-  if (context.has_fetched_entries && std::ranges::any_of(causes, removes_hidden_entry))
-    return describe_removal_of_hidden_entries(causes.front(), context.namespace_name);
+  if (context.has_fetched_entries && std::ranges::any_of(causes, &LossCause::removes_overrides))
+    return describe_removal_of_fetched_entries(causes.front(), context.namespace_name);
   return std::ranges::any_of(causes, has_unprintable_details)
              ? describe_loss_with_redactions(causes, context.writer, context.namespace_name)
              : describe_loss(causes, context.writer);
@@ -279,7 +275,7 @@ void add_other_remedies_to_hint(const CauseGroup& group, const ChangeContext& co
                     "a new tenant has no traces to lose, but one that has used the defaults does");
   else if (first_cause.is_found_via_fetched_config_map() && !context.neighbour.empty() &&
            !first_cause.may_mention_removed_entry() &&
-           !(context.has_fetched_entries && removes_hidden_entry(first_cause)))
+           !(context.has_fetched_entries && first_cause.removes_overrides))
     hint += "; or first roll out that retention in the ConfigMap " + in_quotes(context.neighbour);
   if (first_cause.lasts_until_restart)
     hint +=

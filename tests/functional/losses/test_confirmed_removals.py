@@ -60,3 +60,11 @@ def test_the_confirmation_of_a_copy_cannot_be_reproduced_from_a_guess_at_the_sto
         return cluster.write(preflight_copy_of(runtime({"web": 40}))).confirmations
 
     assert confirmations("one") == confirmations("one") != confirmations("another")
+
+
+def test_the_refusal_of_a_copy_says_that_it_removes_the_wildcard(cluster):
+    cluster.store(runtime({"*": 90, "web": 40}))
+    refused = cluster.write(preflight_copy_of(runtime({"web": 40})))
+    assert "removes the entry '*'" in refused.refusal and "90d" not in refused.refusal
+    cluster.confirm(refused.confirmations)
+    assert cluster.write(runtime({"web": 40})).is_allowed
