@@ -206,8 +206,8 @@ class Rehearsal {
     std::set<std::string> reasons;
     const auto check_workload = [&](Rollout& rollout, const Workload& workload) {
       if (refused_.size() >= max_refused_objects) return;
-      check_start_of_planned_workload(rollout, workload,
-                                      files.check_workload_with_config_maps(workload, budget_));
+      const MountedVerdict verdict = files.check_workload_with_config_maps(workload, budget_);
+      if (!budget_.is_spent()) check_start_of_planned_workload(rollout, workload, verdict);
       std::erase_if(rollout.result.findings, [&](const policy::Finding& finding) {
         return !reasons.insert(finding.what.message).second;
       });
