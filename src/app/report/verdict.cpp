@@ -128,7 +128,8 @@ Lines describe_unchecked_namespaces_and_workloads(const ClusterReport& report) {
                     first_few(report.webhook->unsent.missing_webhooks, 1) +
                     ". Upgrade the release to register them.");
   for (const auto& [reason, names] : report.scan.unchecked_releases)
-    lines.push_back("A refusal can leave the Helm release " +
+    lines.push_back(std::string("A refusal can leave ") +
+                    (names.size() == 1 ? "the Helm release " : "each of the Helm releases ") +
                     first_few(Lines(names.begin(), names.end()), max_names_in_reason) +
                     " half applied. It is not checked as a whole, because " + reason + '.');
   return lines;
