@@ -20,7 +20,12 @@ Not empty if the value `webhooks` sends a tempo.yaml in ConfigMaps but no Secret
 policy.existingConfigMap, which the chart cannot read, the preset stands in.
 */}}
 {{- define "tempo-admission.lacksWebhookForSecrets" -}}
-{{- $own := (.Values.webhooks).validating | toJson }}
+{{- $own := "" }}
+{{- range (.Values.webhooks).validating }}
+{{- if ne (toString .name) "releases.tempo-admission.io" }}
+{{- $own = print $own (toJson .) }}
+{{- end }}
+{{- end }}
 {{- if and (contains `"name":"has-config"` $own) (not (contains `"resources":["secrets"]` $own)) }}
 {{- range (include "tempo-admission.policy" . | fromJson).rules }}
 {{- if eq (toString .secrets) "true" }}lacks{{ end }}
