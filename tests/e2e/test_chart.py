@@ -9,7 +9,20 @@ import subprocess
 import pytest
 import yaml
 
-from harness.chart_output import AS_PRINTED, CONFIGURATIONS, GIVEN, KUBERNETES, NAME, notes, printed, refusal, rendered, template, webhooks
+from harness.chart_output import (
+    AS_PRINTED,
+    CONFIGURATIONS,
+    GIVEN,
+    KUBERNETES,
+    NAME,
+    notes,
+    printed,
+    refusal,
+    rendered,
+    sending_no_releases,
+    template,
+    webhooks,
+)
 from harness.release import CHART
 from harness.tools import MANIFESTS, binary, tool
 
@@ -34,14 +47,15 @@ def own_policy(tmp_path):
 @pytest.mark.parametrize(("mode", "flags", "overlay"), [("enforce", ["--fail-closed"], "enforce"), ("audit", [], "audit-only")])
 def test_chart_manifests_and_program_have_the_same_webhooks(mode, flags, overlay):
     of_chart = webhooks(rendered(*GIVEN, *AS_PRINTED, "--set", f"mode={mode}"))
-    assert of_chart == printed(*flags) == webhooks(kustomized(overlay))
+    assert of_chart == (printed(*flags) if mode == "enforce" else sending_no_releases(printed(*flags)))
+    assert webhooks(kustomized(overlay)) == sending_no_releases(printed(*flags))
 
 
 @pytest.mark.parametrize("preset", ["default", "recommended", "scrape-gossip-ring"])
 def test_webhooks_of_a_preset_are_for_the_releases_own_names(preset):
     objects = rendered(*GIVEN, *AS_PRINTED, "--set", f"policy.preset={preset}", release="a", namespace="b")
     expected = printed("--policy", f"preset:{preset}", "--service", "a-tempo-admission", "--namespace", "b")
-    assert webhooks(objects, "a-tempo-admission") == expected
+    assert webhooks(objects, "a-tempo-admission") == sending_no_releases(expected)
 
 
 def test_a_policy_that_the_chart_cannot_read_is_refused_with_the_command_that_it_needs(own_policy):
@@ -49,7 +63,7 @@ def test_a_policy_that_the_chart_cannot_read_is_refused_with_the_command_that_it
     command, = re.findall("`(tempo-admission .*?)`", refusal(*GIVEN, *policy))
     subprocess.run(["bash", "-c", command.replace(NAME, shlex.quote(binary()), 1)], cwd=own_policy.parent, check=True)
     objects = rendered(*GIVEN, *AS_PRINTED, *policy, "--values", own_policy.parent / "webhooks.yaml")
-    assert webhooks(objects) == printed("--policy", own_policy)
+    assert webhooks(objects) == sending_no_releases(printed("--policy", own_policy))
     files = objects["ConfigMap", NAME]["data"]
     registered = own_policy.parent / "registered.yaml"
     registered.write_text(files["webhooks.yaml"])

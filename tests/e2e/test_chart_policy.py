@@ -6,7 +6,19 @@ import subprocess
 
 import pytest
 import yaml
-from harness.chart_output import AS_PRINTED, GIVEN, NAME, included, notes, printed, refusal, rendered, template, webhooks
+from harness.chart_output import (
+    AS_PRINTED,
+    GIVEN,
+    NAME,
+    included,
+    notes,
+    printed,
+    refusal,
+    rendered,
+    sending_no_releases,
+    template,
+    webhooks,
+)
 from harness.owners import OWNERS_CONFIRM
 from harness.tools import DOCUMENTS, binary
 
@@ -68,7 +80,7 @@ def test_the_webhooks_send_what_the_values_select_and_the_chart_knows_the_mode_o
 def test_the_webhooks_follow_recognize(tmp_path, recognize):
     objects = rendered(*GIVEN, *AS_PRINTED, *values({"recognize": recognize}))
     (tmp_path / "policy.yaml").write_text(objects["ConfigMap", NAME]["data"]["policy.yaml"])
-    assert webhooks(objects) == printed("--policy", tmp_path / "policy.yaml")
+    assert webhooks(objects) == sending_no_releases(printed("--policy", tmp_path / "policy.yaml"))
 
 
 def test_what_is_not_judged_does_not_wait_for_the_pods():

@@ -55,6 +55,26 @@ def test_the_chart_and_the_program_derive_the_same_webhooks(tmp_path, seed):
         assert hook.returncode == 0, hook.stdout
 
 
+AUDITED = {"mode": "audit"}
+
+
+@pytest.mark.parametrize(("policy", "sends"), [
+    ({"tempo": {"releases": ["eu.tempo", "t?mpo-*"]}}, True), ({"tempo": {"releases": []}}, False),
+    ({"configs": [{"name": "config", "secrets": False}]}, False), (AUDITED, False),
+    (AUDITED | {"services": [{"name": "gateway", "mode": "enforce"}]}, False),
+    (AUDITED | {"tenants": [{"name": "overrides", "mode": "enforce"}], "lossMode": "warn"}, True),
+    (AUDITED | {"lossMode": "enforce"}, True), (AUDITED | {"workloadMode": "enforce"}, True),
+    (AUDITED | {"retention": [{"min": "7d", "mode": "enforce"}]}, True), (AUDITED | {"retention": [{"min": "7d"}]}, False),
+    ({"namespaceModes": [{"namespaces": ["*"], "mode": "audit"}]}, False),
+    ({"namespaceModes": [{"namespaces": ["staging"], "mode": "enforce"}, {"namespaces": ["*"], "mode": "audit"}]}, True)], ids=str)
+def test_the_chart_and_the_program_send_releases_only_where_files_are_enforced(tmp_path, policy, sends):
+    file = tmp_path / "policy.yaml"
+    file.write_text(yaml.safe_dump({"apiVersion": "tempo-admission.io/v1alpha1", "kind": "Policy", "extends": "default"} | policy))
+    of_chart = webhooks(rendered(*GIVEN, *AS_PRINTED, *CLOSED, "--set-file", f"policy.inline={file}"))
+    assert by_name(of_chart) == by_name(printed("--policy", file, "--fail-closed"))
+    assert ("releases.tempo-admission.io" in [webhook["name"] for webhook in of_chart[1]]) == sends
+
+
 @pytest.mark.parametrize("seed", range(6))
 def test_mode_and_failure_policy_change_no_name(seed):
     def names(modes):

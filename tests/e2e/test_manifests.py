@@ -8,6 +8,7 @@ from operator import itemgetter
 import pytest
 import yaml
 
+from harness.chart_output import sending_no_releases
 from harness.documented import sections
 from harness.openapi import write_schemas
 from harness.tools import MANIFESTS, binary, make_certs, tool
@@ -86,8 +87,8 @@ def test_the_webhooks_are_those_generated_for_the_policy_and_only_enforce_fails_
     generated = subprocess.check_output([binary(), "policy", "webhooks", "--policy", MANIFESTS / "base" / "policy.yaml", flag])
     shipped = webhooks(rendered(cluster, kustomization))
     for kind, expected in webhooks(generated).items():
-        # A patch changes the order of the webhooks.
-        assert sorted(shipped[kind], key=itemgetter("name")) == sorted(expected, key=itemgetter("name"))
+        # A patch changes the order of the webhooks. No folder reads ConfigMaps by itself.
+        assert [sorted(shipped[kind], key=itemgetter("name"))] == sending_no_releases([sorted(expected, key=itemgetter("name"))])
 
 
 def test_enforce_fails_closed_for_the_tenants_and_for_tempo_yaml(cluster):

@@ -109,7 +109,8 @@ def test_the_refusal_of_another_policy_carries_an_answer(cluster, release):
 def test_missing_webhooks_for_workloads_are_mentioned(cluster, release):
     namespace, configuration = install_tempo(cluster), ("ValidatingWebhookConfiguration", None, NAME)
     webhooks = cluster.api.get(*configuration).body["webhooks"]
-    assert cluster.api.merge(*configuration, {"webhooks": [hook for hook in webhooks if hook["rules"][0]["apiGroups"] != ["apps"]]}).ok
+    others = [hook for hook in webhooks if not hook["name"].startswith(("workloads", "rollouts"))]
+    assert cluster.api.merge(*configuration, {"webhooks": others}).ok
     answer, reasons = verdict_in(namespace, release)
     assert cluster.api.merge(*configuration, {"webhooks": webhooks}).ok
     assert answer == "yes" and "their webhooks are missing: workloads.tempo-admission.io" in reasons

@@ -1,4 +1,5 @@
-"""By default the webhook is sent a Secret of Tempo that has tempo.yaml. No other Secret is sent to it, or blocked by its outage."""
+"""By default the webhook is sent a Secret of Tempo that has tempo.yaml, and the releases of test_releases_sent.py. No other Secret is
+sent to it, or blocked by its outage."""
 
 import contextlib
 
@@ -99,7 +100,7 @@ def test_a_secret_needs_both_the_labels_and_the_key(cluster, namespace, nothing_
             assert [answer.message for answer in answers if not answer.ok] == [], other
 
 
-def test_the_records_of_a_helm_release_named_tempo(cluster, namespace, tmp_path, nothing_sent):
+def test_the_records_of_a_helm_release_whose_name_is_not_listed(cluster, namespace, tmp_path, nothing_sent):
     def helm(*arguments):
         cluster.helm(*arguments, "--namespace", namespace)
 
@@ -107,11 +108,11 @@ def test_the_records_of_a_helm_release_named_tempo(cluster, namespace, tmp_path,
     (tmp_path / "Chart.yaml").write_text("{apiVersion: v2, name: tempo, version: 2.2.4}")
     (tmp_path / "tempo.yaml").write_text(CONFIG["tempo.yaml"])
     with nothing_sent:
-        helm("install", "tempo", tmp_path)
-        helm("upgrade", "tempo", tmp_path, "--labels", "app.kubernetes.io/name=tempo,helm.sh/chart=tempo-2.2.4")
-        helm("rollback", "tempo", "1")
-        assert len(cluster.api.list("Secret", namespace, "owner=helm,name=tempo")) == 3
-        helm("uninstall", "tempo")
+        helm("install", "traces", tmp_path)
+        helm("upgrade", "traces", tmp_path, "--labels", "app.kubernetes.io/name=tempo,helm.sh/chart=tempo-2.2.4")
+        helm("rollback", "traces", "1")
+        assert len(cluster.api.list("Secret", namespace, "owner=helm,name=traces")) == 3
+        helm("uninstall", "traces")
     assert cluster.api.list("Secret", namespace) == []
 
 

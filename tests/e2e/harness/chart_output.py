@@ -51,6 +51,12 @@ def printed(*arguments):
     return [configuration["webhooks"] for configuration in yaml.safe_load_all(done.stdout)]
 
 
+def sending_no_releases(lists):
+    """The webhooks as an installation has them that does not enforce, or reads no ConfigMaps."""
+    return [[{key: value for key, value in webhook.items() if (webhook["name"], key) != ("releases.tempo-admission.io", "rules")}
+             for webhook in each] for each in lists]
+
+
 def included(name, *arguments):
     """What one of the chart's templates gives."""
     text = f'{{{{ include "{name}" . | b64enc }}}}'

@@ -12,7 +12,8 @@ from harness.tools import tool
 
 
 class Tempo:
-    def __init__(self, cluster, chart):
+    def __init__(self, cluster, chart, release="pier"):
+        self.release = release
         self.cluster, self.chart, self.namespace = cluster, chart, cluster.create_namespace("sequence")
         self.program = "helm"
         (chart / "templates").mkdir()
@@ -27,7 +28,7 @@ class Tempo:
 
     def deploy_objects(self, objects, *flags):
         (self.chart / "templates" / "all.yaml").write_text(yaml.safe_dump_all(objects))
-        return self.helm("upgrade", "--install", "pier", self.chart, *flags)
+        return self.helm("upgrade", "--install", self.release, self.chart, *flags)
 
     def keeps(self):
         """The days of each tenant if all pods restarted now. Each must start."""
