@@ -52,7 +52,8 @@ std::string written_config_map(const kube::Object& planned, const kube::Object& 
   Entries annotations = entries_of(planned.annotations(), kept.annotations());
   // The webhook adds one annotation. The object always has a map for it, so the value is a string.
   const std::string added_key = patch.empty() ? "" : kube::last_token(patch.front().path);
-  if (!patch.empty()) annotations[added_key] = std::get<std::string>(patch.front().value);
+  if (const auto* value = patch.empty() ? nullptr : std::get_if<std::string>(&patch.front().value))
+    annotations[added_key] = *value;
 
   TextBuffer text;
   JsonWriter json(text);
