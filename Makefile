@@ -80,6 +80,7 @@ bench: ## Measure the pure path, and load over TLS next to the limit server and 
 	@bench/scan.py build/bench/tempo-admission
 	@bench/provision.py build/bench/tempo-admission
 	@bench/burst.py build/bench/tempo-admission
+	@bench/releases.py build/bench/tempo-admission
 	@bench/worst_case.py build/bench/tempo-admission
 
 docs: ## Write what is generated from the sources: the lists of findings and flags, the manifests' webhooks, the chart's schema and README

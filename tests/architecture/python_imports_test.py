@@ -9,6 +9,7 @@ from rooms import ROOT
 PROGRAMS = {
     "bench/burst.py",
     "bench/provision.py",
+    "bench/releases.py",
     "bench/scan.py",
     "bench/unrelated.py",
     "bench/worst_case.py",
