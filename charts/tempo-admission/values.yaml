@@ -93,7 +93,7 @@ webhooks:
 # -- Restrict the webhook to namespaces that match this selector. It cannot add objects that the policy does not select
 namespaceSelector: {}
 # -- Restrict the webhook to objects whose labels match this selector. It cannot add objects that the policy does not select. Anyone who can
-# write an object can also change its labels
+# write an object can also change its labels. With a selector, no [Helm release](../../docs/enforcing.md#helm-releases) is checked as a whole
 objectSelector: {}
 # -- Additional annotations for both webhook configurations. The chart already sets `admissions.enforcer/disabled: "true"`, which keeps AKS
 # from rewriting them. Set an annotation to an empty string to remove it
