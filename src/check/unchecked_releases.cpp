@@ -32,7 +32,7 @@ void StoredObjects::record_release_if_unchecked(const kube::Object& object) {
   else if (is_other_namespace(object.annotations(), "meta.helm.sh/release-namespace"))
     reason = "Helm stores it in another namespace";
   else if (is_other_namespace(object.labels(), "helm.toolkit.fluxcd.io/namespace"))
-    reason = "Flux stores it in another namespace, unless you have set storageNamespace";
+    reason = "Flux by default stores it in the namespace of its HelmRelease";
   if (reason != nullptr)
     stored_.unchecked_releases[reason].insert(namespace_name + '/' + std::string(*name));
 }

@@ -25,7 +25,7 @@ def of_release(name, namespace="tempo", labels=None):
     (of_release("traces"), "", ["--mode=audit"], "tempo.releases"),
     (of_release("my-tempo"), "", ["--mode=enforce"], "receives no releases"),
     (of_release("my-tempo", namespace="charts"), "", ENFORCING, "another namespace"),
-    (of_release("my-tempo", labels={"helm.toolkit.fluxcd.io/namespace": "flux-system"}), "", ENFORCING, "storageNamespace")])
+    (of_release("my-tempo", labels={"helm.toolkit.fluxcd.io/namespace": "flux-system"}), "", ENFORCING, "HelmRelease")])
 def test_the_note_names_the_release_and_the_reason(api, stored, rules, flags, reason):
     api.store(stored, *webhook("guard", rules, flags))
     done = api.scan("--fail-on", "warning")
