@@ -5,6 +5,7 @@
 #include <span>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "check/judge/provisioning.hpp"
 #include "check/judge/unread_retention.hpp"
@@ -12,9 +13,13 @@
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/cluster_texts.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
 #include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 
@@ -23,7 +28,7 @@ namespace {
 
 // Builds the scan/not-restarted diagnostic. `workload` has the form "NAMESPACE/KIND/NAME".
 Diagnostic restart_needed_diagnostic(const std::string& config_map, const std::string& workload,
-                                     const ShellCommand& kubectl) {
+                                     const ShellCommand& kubectl, bool would_lose_traces) {
   const auto slash = workload.find('/');
   const ShellCommand restart = kubectl.with(
       {"-n", workload.substr(0, slash), "rollout", "restart", workload.substr(slash + 1)});
@@ -31,7 +36,26 @@ Diagnostic restart_needed_diagnostic(const std::string& config_map, const std::s
       code::scan_not_restarted, {},
       config_map +
           " was updated after the last rollout; the pods may still run with the old tempo.yaml",
-      "restart them with:\n" + restart.text());
+      would_lose_traces ? "a restart would delete the traces, because they are on no persistent "
+                          "volume; first copy those that you need out of the pods"
+                        : "restart them with:\n" + restart.text());
+}
+
+bool holds_overrides_file(const discovery::Installation& tempo, const std::string& config_map) {
+  return std::ranges::any_of(tempo.files, [&](const discovery::TempoFile& file) {
+    return file.kind == discovery::Content::overrides && file.object == config_map;
+  });
+}
+
+// Returns whether Tempo uses the local backend, and none of its pods has a persistent volume for
+// it.
+bool stores_traces_only_in_pods(const policy::Policy& policy, const policy::Terms& terms,
+                                const discovery::Installation& tempo) {
+  ResolvedInstallation resolved{.installation = {}, .setup = {.image_tag = tempo.tempo_version}};
+  resolved.add({.bytes = tempo.config}, {});
+  for (const discovery::WorkloadContainer& reader : tempo.readers)
+    resolved.setup.containers.push_back(reader.process);
+  return compute_tenant_limits(policy, terms, resolved).lacks_persistent_volume;
 }
 
 }  // namespace
@@ -84,20 +108,23 @@ void StoredObjects::report_workloads_needing_restart(const discovery::Installati
   if (config == tempo.files.end()) return;
   const auto& key_update_times = objects[display_file_name(config->file)].key_update_times;
   if (!key_update_times.contains(config->key)) return;
-  const bool holds_overrides = std::ranges::any_of(tempo.files, [&](const TempoFile& file) {
-    return file.kind == discovery::Content::overrides && file.object == config->object;
-  });
+  const bool holds_overrides = holds_overrides_file(tempo, config->object);
+  std::vector<Place> outdated;
   for (const discovery::WorkloadContainer& reader : tempo.readers) {
-    const std::string file = display_file_name(reader.place.file);
-    const TrackedObject& workload = objects[file];
+    const TrackedObject& workload = objects[display_file_name(reader.place.file)];
     const bool is_outdated =
         workload.last_rollout && *workload.last_rollout < key_update_times.at(config->key);
     if (is_outdated && !reader.process.is_scaled_to_zero() && !workload.loses_traces_on_restart &&
         (!holds_overrides || workload.has_chart_checksum))
-      add_finding_to_object(reader.place,
-                            restart_needed_diagnostic(config->object, file, options_.tempo.kubectl),
-                            objects);
+      outdated.push_back(reader.place);
   }
+  if (outdated.empty()) return;
+  const bool would_lose_traces = stores_traces_only_in_pods(policy_, options_.tempo, tempo);
+  for (const Place& place : outdated)
+    add_finding_to_object(place,
+                          restart_needed_diagnostic(config->object, display_file_name(place.file),
+                                                    options_.tempo.kubectl, would_lose_traces),
+                          objects);
 }
 
 // Marks warnings that new pods will fail as uncertain, if ready pods already run with the current

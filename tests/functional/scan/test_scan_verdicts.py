@@ -233,3 +233,20 @@ def test_the_rest_of_a_credential_after_a_comma_is_not_repeated(api):
 def test_a_directory_is_shown_in_its_line(api, path, is_shown):
     api.store(config(CONFIG + f"metrics_generator:\n  wal_path: {path}\n"))
     assert (f"wal_path: {path}" in api.scan().stdout.decode()) == is_shown
+
+
+@pytest.mark.parametrize(("storage", "volume", "loses_traces"), [
+    (CONFIG, None, True), (CONFIG, {"emptyDir": {}}, True), (CONFIG, {"persistentVolumeClaim": {"claimName": "data"}}, False),
+    ("storage: {trace: {backend: s3, s3: {bucket: traces, endpoint: 'minio:9000'}}}\n", None, False)],
+    ids=["no volume", "emptyDir", "claim", "bucket"])
+def test_no_restart_is_advised_that_would_delete_the_traces(api, storage, volume, loses_traces):
+    section = (ROOT / "docs/findings/scan.md").read_text().split("### scan/not-restarted\n")[1]
+    config_map, deployment = yaml.safe_load_all(section.split("Bad:\n\n```yaml\n")[1].split("```")[0])
+    config_map["data"]["tempo.yaml"] = storage
+    if volume:
+        pod = deployment["spec"]["template"]["spec"]
+        pod["volumes"].append({"name": "data"} | volume)
+        pod["containers"][0]["volumeMounts"].append({"name": "data", "mountPath": "/var/tempo"})
+    api.store(config_map, deployment)
+    (finding,) = findings(report_of(api), "scan/not-restarted")
+    assert ("would delete" in finding["hint"], "rollout restart" in finding["hint"]) == (loses_traces, not loses_traces), finding
