@@ -1,11 +1,11 @@
 import json
-import secrets
 
 import pytest
 import yaml
 
 from harness.control_plane import ControlPlane
 from harness.installation import NAMESPACE, Installation
+from harness.objects import unique
 from harness.processes import wait_until
 from harness.release import INSTALLED
 from harness.session import end_politely, folder_of
@@ -68,7 +68,7 @@ def install(cluster, folder):
 
     def start(overlay, **options):
         stop()
-        current.append(Installation(cluster, folder / f"{overlay}-{secrets.token_hex(2)}", overlay, **options))
+        current.append(Installation(cluster, folder / unique(overlay), overlay, **options))
         current[0].start()
         return current[0]
 
@@ -80,6 +80,6 @@ def install(cluster, folder):
 def documented_installation(cluster, folder):
     """Does what the cluster would, once a page's command has installed the program."""
     cluster.kubectl("delete", INSTALLED, "--all", "--namespace", NAMESPACE)  # Other tests leave theirs.
-    installation = Installation(cluster, folder / f"documented-{secrets.token_hex(4)}")
+    installation = Installation(cluster, folder / unique("documented"))
     yield installation
     installation.stop()

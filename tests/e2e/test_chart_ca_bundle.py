@@ -1,11 +1,11 @@
 """With a Secret of the user's, the chart refuses a new caBundle only if that bundle certainly cannot verify the certificate."""
 
 import base64
-import secrets
 import subprocess
 
 import pytest
 from harness.installation import NAME
+from harness.objects import unique
 from harness.release import Release
 
 REFUSED = "caBundle lacks the CA that signed the certificate in the Secret given"
@@ -33,7 +33,7 @@ def pem(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def release(cluster, folder, pem):
-    release = Release(cluster, folder / f"chart-{secrets.token_hex(2)}",
+    release = Release(cluster, folder / unique("chart"),
                       "--set", "certificates.source=secret,certificates.secret.name=given")
     (release.folder / "installed.crt").write_text(pem("installed"))
     release.upgrade("--install", "--set-file", f"certificates.secret.caBundle={release.folder / 'installed.crt'}")

@@ -1,7 +1,6 @@
 """How long the certificate that Helm makes lasts, and which upgrades renew it. Helm's clock is real, so the Secrets are aged."""
 
 import base64
-import secrets
 import shutil
 import subprocess
 from datetime import UTC, date, datetime, timedelta
@@ -9,6 +8,7 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 import yaml
 from harness.installation import CONFIGURATIONS, NAME
+from harness.objects import unique
 from harness.release import CHART, Release
 from harness.sources import patches_and_refuses
 from harness.tools import tool
@@ -18,7 +18,7 @@ RENEW_AFTER = "tempo-admission.io/renew-after"
 
 @pytest.fixture
 def release(cluster, folder):
-    release = Release(cluster, folder / f"chart-{secrets.token_hex(2)}", "--set", "mode=enforce")
+    release = Release(cluster, folder / unique("chart"), "--set", "mode=enforce")
     yield release
     release.stop()
 

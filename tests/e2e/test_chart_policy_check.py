@@ -3,7 +3,6 @@
 import gzip
 import json
 import re
-import secrets
 import shutil
 import subprocess
 from pathlib import Path
@@ -14,6 +13,7 @@ from harness import objects
 from harness.chart_output import GIVEN, rendered
 from harness.documented_steps import UPGRADE
 from harness.installation import NAME
+from harness.objects import unique
 from harness.policy_check import checking_policies, pod_of_job
 from harness.release import CHART, Release
 from harness.scanner import access_flags, scan
@@ -82,7 +82,7 @@ class CheckedRelease(Release):
 
 @pytest.fixture
 def release(cluster, folder):
-    release = CheckedRelease(cluster, folder / f"check-{secrets.token_hex(2)}")
+    release = CheckedRelease(cluster, folder / unique("check"))
     yield release
     release.stop()
 

@@ -2,13 +2,12 @@
 
 import base64
 import os
-import secrets
 import signal
 
 import pytest
 
 from harness.installation import CONFIGURATIONS, NAME
-from harness.objects import BAD_OVERRIDES, tenants
+from harness.objects import BAD_OVERRIDES, tenants, unique
 from harness.release import CHART, Release
 from harness.sources import by_hand, by_openshift, patches_and_refuses
 from harness.tools import make_certs
@@ -19,7 +18,7 @@ RENEW_AFTER = "tempo-admission.io/renew-after"
 
 @pytest.fixture
 def release(cluster, folder):
-    release = Release(cluster, folder / f"chart-{secrets.token_hex(2)}", *ENFORCE)
+    release = Release(cluster, folder / unique("chart"), *ENFORCE)
     yield release
     release.stop()
 

@@ -2,11 +2,11 @@
 
 import json
 import re
-import secrets
 import subprocess
 
 import pytest
 from harness.installation import NAME
+from harness.objects import unique
 from harness.release import CHART, GUARDED, Release
 from harness.tools import REPOSITORY, tool
 
@@ -24,7 +24,7 @@ TO_3 = "tempo=3.0.3"
 @pytest.fixture(scope="module")
 def webhook(cluster, folder):
     values = *GUARDED, "--set-literal", f"policy.inline={POLICY}"
-    release = Release(cluster, folder / f"preflight-{secrets.token_hex(2)}", *values)
+    release = Release(cluster, folder / unique("preflight"), *values)
     release.start()
     yield release
     release.stop()

@@ -5,6 +5,7 @@ import secrets
 import pytest
 
 from harness import charts, workloads
+from harness.objects import unique
 from harness.prometheus import Prometheus, TempoPorts
 from harness.processes import wait_until
 from harness.tools import REPOSITORY
@@ -40,7 +41,7 @@ def scrape(cluster, folder):
     """scrape(role) -> what a new Prometheus finds in a new Tempo, once each target has been scraped."""
     def run(role="endpoints"):
         tempo = Tempo(cluster)
-        prometheus = Prometheus(cluster, folder / f"prometheus-{secrets.token_hex(2)}", tempo.namespace,
+        prometheus = Prometheus(cluster, folder / unique("prometheus"), tempo.namespace,
                                 tempo.network, role)
         with tempo.listening(), prometheus:
             prometheus.wait_until_all_is_discovered()

@@ -2,11 +2,11 @@
 
 import json
 import re
-import secrets
 import subprocess
 from dataclasses import replace
 
 import pytest
+from harness.objects import unique
 from harness.release import GUARDED, Release
 from harness.tempo_release import Tempo
 from harness.tools import tool
@@ -20,7 +20,7 @@ WITHIN, ABOVE = "rate_limit_bytes: 5000000", "rate_limit_bytes: 50000000"
 @pytest.fixture(scope="module")
 def webhook(cluster, folder):
     policy = ("--set", "policy.ownersConfirm=true", "--set-json", f"policy.tenants={json.dumps(RULES)}")
-    with Release(cluster, folder / f"clients-{secrets.token_hex(2)}", *GUARDED, *policy) as release:
+    with Release(cluster, folder / unique("clients"), *GUARDED, *policy) as release:
         yield release
 
 

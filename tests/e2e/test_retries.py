@@ -1,12 +1,12 @@
 """After a refusal or an outage, the retry rolls the workloads, with a real API server, Helm and kubectl."""
 
 import re
-import secrets
 import shlex
 from dataclasses import replace
 
 import pytest
 import yaml
+from harness.objects import unique
 from harness.release import GUARDED, Release
 from harness.tempo_release import Tempo, generations
 from support.objects import in_namespace, modified, named, with_container, with_labels, workload
@@ -15,7 +15,7 @@ from support.sequences.releases import CHARTS, START, objects_of
 
 @pytest.fixture(scope="module")
 def webhook(cluster, folder):
-    with Release(cluster, folder / f"retries-{secrets.token_hex(2)}", *GUARDED, replicas=1) as release:
+    with Release(cluster, folder / unique("retries"), *GUARDED, replicas=1) as release:
         yield release
 
 

@@ -2,13 +2,12 @@
 
 import json
 import re
-import secrets
 
 import pytest
 from harness import volumes
 from harness.documented import Reader, sections, shell_blocks
 from harness.installation import NAME
-from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, monitoring_kind, service, tempo_labels, tenants
+from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, monitoring_kind, service, tempo_labels, tenants, unique
 from harness.processes import wait_until
 from harness.release import Release
 from harness.scanner import Scanner, access_flags, scan
@@ -32,7 +31,7 @@ def token_of(release, account):
 
 @pytest.fixture
 def flags(cluster, release):
-    return access_flags(cluster, release.folder / f"token-{secrets.token_hex(2)}", token_of(release, SCANNER))
+    return access_flags(cluster, release.folder / unique("token"), token_of(release, SCANNER))
 
 
 def store(cluster, *objects):

@@ -1,11 +1,11 @@
 """Series of upgrades and rollbacks under the default policy, with a real API server and Helm."""
 
-import secrets
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
 from harness.faulty_webhook import allow
+from harness.objects import unique
 from harness.processes import wait_until
 from harness.release import GUARDED, Release
 from harness.second_webhook import second_webhook
@@ -15,7 +15,7 @@ from support.sequences.releases import SERIES, START, config_of, objects_of
 
 @pytest.fixture(scope="module")
 def webhook(cluster, folder):
-    with Release(cluster, folder / f"sequences-{secrets.token_hex(2)}", *GUARDED) as release:
+    with Release(cluster, folder / unique("sequences"), *GUARDED) as release:
         yield release
 
 

@@ -2,10 +2,10 @@
 
 import os
 import re
-import secrets
 import subprocess
 
 import pytest
+from harness.objects import unique
 from harness.provisioning import Tenants
 from harness.release import GUARDED, Release
 from harness.tools import CACHE
@@ -27,7 +27,7 @@ REFUSED = {"the declaration": DEPLOYED | {"shop": team(90), "new": {}}, "the lim
 def teams(cluster, folder):
     release = Tenants(cluster, folder, limits={"configMap": "limits", "common": COMMON}, tenantsByName=DEPLOYED)
     assert release.upgrade()[0].returncode == 0
-    webhook = Release(cluster, folder / f"refusals-{secrets.token_hex(2)}", *GUARDED, "--set", EXPIRING, replicas=1)
+    webhook = Release(cluster, folder / unique("refusals"), *GUARDED, "--set", EXPIRING, replicas=1)
     webhook.start()
     yield release
     webhook.stop()

@@ -1,9 +1,8 @@
 """A webhook that reads ConfigMaps keeps Tempo's workloads on an image that starts, and never closes the way on or back."""
 
-import secrets
-
 import pytest
 from harness.installation import NAME
+from harness.objects import unique
 from harness.processes import wait_until
 from harness.release import Release
 from harness.rollouts import FLAT, NEW, OLD, READING_WEBHOOK, REFUSED, TEMPO_2, TEMPO_3, WORKLOADS, Tempo
@@ -21,7 +20,7 @@ def broken_tempo(cluster, tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def webhook(cluster, folder, broken_tempo):
-    release = Release(cluster, folder / f"workloads-{secrets.token_hex(2)}", *READING_WEBHOOK)
+    release = Release(cluster, folder / unique("workloads"), *READING_WEBHOOK)
     release.start()
     yield release
     release.stop()

@@ -1,10 +1,9 @@
 """One cluster for the whole run; each test has a release in a namespace of its own."""
 
-import secrets
-
 import pytest
 
 from cluster import HELMS, Cluster
+from harness.objects import unique
 from harness.release import Release
 from harness.session import end_politely, folder_of
 
@@ -37,6 +36,6 @@ def cluster(whole_cluster, request):
 
 @pytest.fixture
 def release(cluster, folder):
-    release = Release(cluster, folder / f"chart-{secrets.token_hex(2)}", "--wait", "--timeout=60s")
+    release = Release(cluster, folder / unique("chart"), "--wait", "--timeout=60s")
     yield release
     release.stop()

@@ -1,13 +1,12 @@
 """Argo CD and Flux apply the same manifests again and again: nothing that this project adds looks like drift to them."""
 
-import secrets
-
 import pytest
 import yaml
 
 from drift import BY_ARGO_CD, as_list, difference
 from harness import charts
 from harness.installation import CONFIGURATIONS, NAME
+from harness.objects import unique
 from harness.processes import wait_until
 from harness.release import CHART, Release
 
@@ -47,7 +46,7 @@ def application(whole_cluster):
 @pytest.fixture
 def tempo(whole_cluster, folder):
     """The same for Tempo's chart, while the webhook patches its Services."""
-    webhook = Release(whole_cluster, folder / f"chart-{secrets.token_hex(2)}", "--set", "mode=enforce")
+    webhook = Release(whole_cluster, folder / unique("chart"), "--set", "mode=enforce")
     try:
         webhook.start()
         namespace = whole_cluster.create_namespace("tempo")

@@ -1,17 +1,17 @@
 """The default policy under Flux, which tries every object in a dry run before it stores any."""
 
-import secrets
 from dataclasses import replace
 
 import pytest
 from drift import as_list, difference
+from harness.objects import unique
 from harness.release import Release
 from support.sequences.releases import HASHED, START, objects_of
 
 
 @pytest.fixture
 def namespace(whole_cluster, folder):
-    webhook = Release(whole_cluster, folder / f"chart-{secrets.token_hex(2)}", "--set", "mode=enforce")
+    webhook = Release(whole_cluster, folder / unique("chart"), "--set", "mode=enforce")
     try:
         webhook.start()
         yield whole_cluster.create_namespace("tempo")

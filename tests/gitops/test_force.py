@@ -1,16 +1,15 @@
 """With `force: true`, Flux deletes an object whose update looks like a change of an immutable field. Ours never does."""
 
 import json
-import secrets
 
 import pytest
-from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, tenants
+from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, tenants, unique
 from harness.release import Release
 
 
 @pytest.fixture(scope="module")
 def namespace(whole_cluster, folder):
-    webhook = Release(whole_cluster, folder / f"chart-{secrets.token_hex(2)}", "--set", "mode=enforce")
+    webhook = Release(whole_cluster, folder / unique("chart"), "--set", "mode=enforce")
     try:
         webhook.start()
         yield whole_cluster.create_namespace("force")

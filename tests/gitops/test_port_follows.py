@@ -1,16 +1,15 @@
 """When a release moves Tempo's HTTP port, our annotation follows it under each Helm and under Flux."""
 
 import json
-import secrets
 
 import pytest
-from harness.objects import service
+from harness.objects import service, unique
 from harness.release import Release
 
 
 @pytest.fixture(scope="module", autouse=True)
 def webhook(whole_cluster, folder):
-    webhook = Release(whole_cluster, folder / f"chart-{secrets.token_hex(2)}", "--set", "mode=enforce")
+    webhook = Release(whole_cluster, folder / unique("chart"), "--set", "mode=enforce")
     try:
         webhook.start()
         yield

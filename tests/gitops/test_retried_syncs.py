@@ -4,13 +4,13 @@ Nor does a sync bring back a violation that was corrected by hand.
 """
 
 import json
-import secrets
 from dataclasses import replace
 
 import pytest
 import yaml
 from argo_cd import ArgoCluster
 from drift import as_list
+from harness.objects import unique
 from harness.owners import OWNERS_CONFIRM, Owner
 from harness.release import Release
 from support.sequences.releases import START, objects_of
@@ -25,7 +25,7 @@ def assert_rolls_with_the_retry(cluster, folder, sync, takes_one_commit):
     def generations():
         return {one["metadata"]["generation"] for one in cluster.api.list("Deployment", start.namespace)}
 
-    with Release(cluster, folder / f"retries-{secrets.token_hex(2)}", *OWNERS_CONFIRM, replicas=1):
+    with Release(cluster, folder / unique("retries"), *OWNERS_CONFIRM, replicas=1):
         start = replace(START, chart="tempo-distributed", namespace=cluster.create_namespace("tempo"))
         first, longer, cut = (made(replace(start, retention=days)) for days in (30, 31, 2))
         assert sync(first) is None and sync(longer) is None
@@ -45,7 +45,7 @@ def test_flux(whole_cluster, folder):
 
 @pytest.fixture
 def argo(folder):
-    cluster = ArgoCluster(folder / f"argo-cd-for-tempo-{secrets.token_hex(2)}")
+    cluster = ArgoCluster(folder / unique("argo-cd-for-tempo"))
     try:
         cluster.start()
         yield cluster

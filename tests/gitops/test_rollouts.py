@@ -1,9 +1,9 @@
 """A webhook that reads ConfigMaps, as Flux's way to apply and Kubernetes' controllers meet it."""
 
 import json
-import secrets
 
 import pytest
+from harness.objects import unique
 from harness.processes import wait_until
 from harness.release import Release
 from harness.rollouts import FLAT, NEW, OLD, READING_WEBHOOK, REFUSED, TEMPO_2, TEMPO_3, Tempo
@@ -11,7 +11,7 @@ from harness.rollouts import FLAT, NEW, OLD, READING_WEBHOOK, REFUSED, TEMPO_2, 
 
 @pytest.fixture(scope="module")
 def webhook(whole_cluster, folder):
-    release = Release(whole_cluster, folder / f"rollouts-{secrets.token_hex(2)}", *READING_WEBHOOK)
+    release = Release(whole_cluster, folder / unique("rollouts"), *READING_WEBHOOK)
     release.start()
     yield release
     release.stop()

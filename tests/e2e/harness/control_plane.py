@@ -10,6 +10,7 @@ from pathlib import Path
 import yaml
 
 from harness.api_client import ApiClient
+from harness.objects import unique
 from harness.processes import Process, free_port, wait_until
 from harness.tools import make_certs, tool
 
@@ -61,7 +62,7 @@ class ControlPlane:
         return self._command([tool(program), *arguments], check)
 
     def create_namespace(self, prefix, labels=None):
-        name = f"{prefix}-{secrets.token_hex(3)}"
+        name = unique(prefix)
         answer = self.api.create({"apiVersion": "v1", "kind": "Namespace",
                                   "metadata": {"name": name, "labels": labels or {}}})
         assert answer.ok, answer.message

@@ -1,6 +1,6 @@
 """Kubernetes objects that the tests write again and again."""
 
-import secrets
+import itertools
 
 SERVES_METRICS = {"prometheus.io/scrape": "true", "prometheus.io/port": "3200", "prometheus.io/path": "/metrics"}
 NOT_SCRAPED = {"prometheus.io/scrape": "false"}
@@ -21,9 +21,12 @@ overrides:
   team-b:
 """
 
+_serial_numbers = itertools.count(1)
+
 
 def unique(prefix):
-    return f"{prefix}-{secrets.token_hex(3)}"
+    """Returns a name that this run has not used. Each run has its own cluster and folder."""
+    return f"{prefix}-{next(_serial_numbers):06x}"
 
 
 def tempo_labels(component=None, **more):
