@@ -75,6 +75,15 @@ void warn_if_v2_compactor_ignores_retention(Rollout& rollout, const MountedVerdi
   rollout.add(pod_template_field, *std::move(warning), {policy::Evidence::advice});
 }
 
+policy::UnreadFile explain_unread_config(const MountedVerdict& verdict) {
+  if (verdict.has_read_tempo_yaml()) return policy::UnreadFile::none;
+  if (!verdict.secrets.empty()) return policy::UnreadFile::in_secret;
+  const bool has_failed_read =
+      verdict.unread_config_maps.size() >
+      verdict.absent_config_maps.size() + verdict.oversized_config_maps.size();
+  return has_failed_read ? policy::UnreadFile::read_failed : policy::UnreadFile::none;
+}
+
 }  // namespace
 
 void report_workload_trace_losses(Rollout& rollout, const MountedVerdict& old_verdict,
@@ -88,7 +97,8 @@ void report_workload_trace_losses(Rollout& rollout, const MountedVerdict& old_ve
     const policy::WorkloadChange change{
         .before = before.empty() ? nullptr : &before[std::min(i, before.size() - 1)],
         .after = after[i],
-        .pod_settings = serialize_pod_settings(workload)};
+        .pod_settings = serialize_pod_settings(workload),
+        .old_config = explain_unread_config(old_verdict)};
     for (policy::Loss& loss : find_workload_losses(rollout.policy, rollout.question, change, work))
       rollout.add(pod_template_field, std::move(loss.finding), loss.handling);
   }

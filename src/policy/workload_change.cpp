@@ -153,9 +153,12 @@ std::vector<Loss> find_losses_from_update(const Model& model, const ChangeContex
   drop_loss_causes_unrelated_to_workload(after, causes);
   for (LossCause& cause : causes) {
     hide_contents_of_stored_files(cause);
-    // Refuse an edited flag even if the loss is uncertain. This is the only
-    // chance, because the reviews of ConfigMaps never see flags.
+    // Refuse an edited flag, or a new one that replaces the retention in an unread file, even if
+    // the loss is uncertain. This is the only chance, because ConfigMaps' reviews never see flags.
     if (is_edit_of_pod_flag(cause)) cause.evidence.add(Evidence::unverifiable);
+    if (context.unread_file != UnreadFile::none && cause.kind == LossCause::Kind::retention &&
+        is_set_by_pod_flag(*cause.after) && !cause.before->is_known())
+      cause.evidence.add(Evidence::unread_neighbour);
   }
   return build_workload_loss_findings(model, context, std::move(causes));
 }
@@ -304,6 +307,7 @@ std::vector<Loss> find_workload_losses(const Policy& policy, const Question& que
   // A user normally confirms an intended loss by writing the new value into the policy. If the
   // finding must not show that value, the user writes this digest of the pod's settings instead.
   context.digest_of_write = crypto::sha256_hex(change.pod_settings);
+  context.unread_file = change.old_config;
   auto losses = compare_workloads(model, context, change, work);
   if (!losses) losses = compare_without_overrides(model, context, change);
   if (losses) return *std::move(losses);

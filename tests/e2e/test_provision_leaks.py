@@ -23,6 +23,9 @@ FEDERAL = yaml.safe_load((DOCUMENTS / "policies/federal.yaml").read_text())
 USER, = FEDERAL["tenants"][1]["allowedChangers"]
 APPS = "token-clients"
 COMMON = {"ingestion": {"rate_limit_bytes": 10**7, "burst_size_bytes": 10**7}}
+CONFIG = json.dumps({"multitenancy_enabled": True, "usage_report": {"reporting_enabled": False},
+                     "storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": "spans"}}},
+                     "overrides": {"per_tenant_override_config": "/tenant-limits/overrides.yaml"}})
 TYPO = {"limits": {"compaction": {"block_retension": "1h"}}}
 EXPIRATION = in_days(30)
 
@@ -47,6 +50,8 @@ class Platform:
     def __init__(self, cluster, folder, draw):
         self.draw = draw
         self.release = Tenants(cluster, folder, limits={"configMap": "tenant-limits", "common": COMMON})
+        # A new tenant needs a confirmation unless the webhook can read tempo.yaml.
+        cluster.kubectl("create", "configmap", "tempo-config", "--namespace", self.release.namespace, f"--from-literal=tempo.yaml={CONFIG}")
         self.installer = Installer(self.release, USER, ["system:masters"])
         self.release.helm_flags = ["--kubeconfig", self.installer.kubeconfig]
         self.gateway = Gateway(self.release.folder / "nginx")
@@ -158,7 +163,7 @@ def test_a_release_with_a_leftover_preflight_declaration_revokes_and_onboards(cl
     platform.revoke("team-0")
     assert platform.answer(leaked) == "401"
     assert platform.onboard()
-    assert {stored["metadata"]["name"] for stored in cluster.api.list("ConfigMap", namespace)} == {NAME, "tenant-limits"}
+    assert {stored["metadata"]["name"] for stored in cluster.api.list("ConfigMap", namespace)} == {NAME, "tenant-limits", "tempo-config"}
 
 
 def test_a_team_that_a_reader_names_is_removed_as_the_page_says(start):

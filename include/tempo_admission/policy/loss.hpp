@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <set>
@@ -56,6 +57,9 @@ struct Change {
            std::ranges::any_of(after.texts, &Text::is_secret);
   }
 };
+
+// Says why the webhook lacks one of Tempo's files, so that a refusal can say how to go on.
+enum class UnreadFile : std::uint8_t { none, in_secret, read_failed };
 
 // The message about a loss lists at most this many tenants, and counts the others.
 inline constexpr std::size_t max_tenants_in_loss = 3;

@@ -23,6 +23,7 @@ struct WorkloadChange {
   // The ConfigMaps, flags and variables of the new pod, serialized. A digest of this string
   // identifies the change, so that a user can confirm exactly this change in the policy.
   std::string pod_settings = {};
+  UnreadFile old_config = UnreadFile::none;  // Says why `before` lacks its tempo.yaml.
 };
 
 // Returns a finding for each loss that the change may cause. The findings never quote a mounted

@@ -259,6 +259,25 @@ std::optional<ConfirmationStyle> choose_confirmation_style(const CauseGroup& gro
   return std::nullopt;
 }
 
+// If the cause is uncertain only for lack of a file, says how the webhook could get that file.
+void add_advice_on_unread_file(const LossCause& cause, const ChangeContext& context,
+                               Diagnostic& problem) {
+  if (context.unread_file == UnreadFile::none || cause.is_certain() ||
+      !cause.evidence.has(Evidence::unread_neighbour))
+    return;
+  // No value would pass, because there is nothing to compare it with.
+  if (!cause.before->is_known()) problem.hint = "check that the retention does not get shorter";
+  if (context.unread_file == UnreadFile::read_failed)
+    return start_hint_with(problem, "a ConfigMap could not be read, so try again");
+  if (!context.neighbour.empty())
+    end_hint_with(problem, "if the ConfigMap with tempo.yaml is not " +
+                               in_quotes(context.neighbour) +
+                               ", name it in the policy's tempo.neighbours");
+  end_hint_with(problem,
+                "if tempo.yaml is in a Secret, a ConfigMap with "
+                "${VARIABLES} for the credentials avoids these confirmations");
+}
+
 // Extends the hint on how to keep the traces with the user's other options, such as confirming the
 // loss.
 void add_other_remedies_to_hint(const CauseGroup& group, const ChangeContext& context,
@@ -269,6 +288,7 @@ void add_other_remedies_to_hint(const CauseGroup& group, const ChangeContext& co
     hint = "this undoes the last change, so it needs no confirmation";
     return;
   }
+  add_advice_on_unread_file(first_cause, context, finding.what);
   const bool adds_tenants = std::ranges::all_of(group.causes, &LossCause::may_mention_added_entry);
   if (adds_tenants)
     start_hint_with(finding.what,

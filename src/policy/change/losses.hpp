@@ -44,6 +44,7 @@ struct ChangeContext {
   // True if the old tenant entries were fetched from the cluster. That happens for a preflight
   // copy, a trial ConfigMap that is compared with the real ConfigMap before an upgrade.
   bool has_fetched_entries = false;
+  UnreadFile unread_file = UnreadFile::none;
 };
 
 // Groups similar causes, and returns one Loss for each group. A Loss is a finding with its position

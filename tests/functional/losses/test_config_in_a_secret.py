@@ -71,8 +71,7 @@ def test_a_first_entry_may_cut_the_retention_in_the_secret(certs, tmp_path):
 
     week = RATE | {"compaction": {"block_retention": "168h"}}
     with GuardedCluster(certs, tmp_path) as cluster:  # The webhook finds no ConfigMap called quarry-config.
-        cluster.store(runtime())
-        assert cluster.write(runtime(slate=RATE)).is_allowed
+        cluster.store(runtime(slate=RATE))
         refused = cluster.write(runtime(slate=RATE, marble=week))
         assert NOT_KNOWN in refused.refusal
         assert NOT_KNOWN in codes_in(cluster.write(runtime(slate=RATE, marble=week), dry_run=True))

@@ -165,10 +165,10 @@ def test_a_dry_run_of_flat_tenants_says_whether_the_real_write_may_be_refused(as
 
 @pytest.mark.parametrize("stored", [None, [], [with_legacy("false")]], ids=["no right", "absent", "off"])
 def test_the_refusal_of_flat_tenants_names_a_way_out_that_works(ask, stored):
-    refused = ask(flat(), runtime({}), stored)
+    refused = ask(flat(), runtime({"maps": {}}), stored)
     assert "set 'tempo.legacyOverrides' to true" in refused["status"]["message"]
     assert (NOT_READ in found_in(refused)) == (stored == [])
-    assert ask(flat(), runtime({}), stored, rules="extends: default\ntempo: {legacyOverrides: true}\n")["allowed"]
+    assert ask(flat(), runtime({"maps": {}}), stored, rules="extends: default\ntempo: {legacyOverrides: true}\n")["allowed"]
 
 
 UPDATES = {

@@ -6,7 +6,7 @@ import random
 import pytest
 from support.objects import TEMPO, named, service, tempo_stack, with_labels, with_spec, workload
 from support.program import run
-from support.writes import rate, tenants
+from support.writes import tenants
 
 RATE = "ingestion.rate_limit_bytes"
 # For the name of each part, a test that holds it.
@@ -65,8 +65,8 @@ REFUSED_IF_RAISED = {
     "manifest/tenant-name": {"object": tempo_stack(with_spec(
         tenants={"mode": "static", "authentication": [{"tenantName": "mail", "tenantId": "17"}]},
         template={"gateway": {"enabled": True}}, retention={"perTenant": {"mail": {"traces": "72h"}}}))},
-    "configmap/not-read": {"oldObject": tenants({"mail": 5}, named("a-runtime")), "configMaps": [],
-                           "object": tenants({"mail": rate(5, compaction={"block_retention": "9h"})}, named("a-runtime"))},
+    "configmap/not-read": {"oldObject": tenants({"mail": 5, "maps": 5}, named("a-runtime")), "configMaps": [],
+                           "object": tenants({"mail": 5}, named("a-runtime"))},
 }
 
 

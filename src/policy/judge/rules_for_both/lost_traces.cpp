@@ -226,10 +226,10 @@ class UpdateComparison {
     if (!review_.fetched.may_read_config_maps || cause.kind != LossCause::Kind::retention)
       return false;
     if (cause.before->is_known()) return true;
-    // A tenant's first entry may cut the retention that the tenant has had from tempo.yaml. If that
-    // file is in a Secret, nobody else would notice.
-    return cause.adds_overrides && cause.after->is_known() && has_config_elsewhere(review_) &&
-           review_.neighbour->should_report_unread;
+    // A first entry, or an entry's first retention, may cut the retention that a tenant has had
+    // from tempo.yaml. A removal only warns, because a refusal could block a revocation.
+    return !cause.edited_tenant.empty() && !cause.removes_overrides &&
+           has_config_elsewhere(review_) && review_.neighbour->should_report_unread;
   }
 
   // Returns whether the loss only reverts the ConfigMap's last change, as a rollback does. Such a
@@ -407,6 +407,13 @@ std::string digest_of_update(const kube::Object& stored, const std::string& dige
                             std::string(stored.metadata()["uid"].string_or_empty()));
 }
 
+UnreadFile explain_unread_neighbour(const Review& review) {
+  if (review.neighbour == nullptr || review.neighbour->stored.object().present())
+    return UnreadFile::none;
+  if (!review.neighbour->stored.is_absent()) return UnreadFile::read_failed;
+  return has_config_elsewhere(review) ? UnreadFile::in_secret : UnreadFile::none;
+}
+
 // Builds the context for the findings about losses. A user can confirm a loss by the digest of the
 // files. A write with other errors gets no digest, because fixing those errors would change it.
 ChangeContext build_change_context(const Review& review,
@@ -422,7 +429,8 @@ ChangeContext build_change_context(const Review& review,
           .write = review.write(),
           .config_map = request.is_core("ConfigMap") ? request.name : "",
           .release = release_name_of(request),
-          .has_fetched_entries = review.is_of_copy};
+          .has_fetched_entries = review.is_of_copy,
+          .unread_file = explain_unread_neighbour(review)};
 }
 
 // Returns whether the overrides file was read, from the reviewed or the fetched ConfigMap.
