@@ -77,9 +77,9 @@ std::vector<std::string> list_required_config_maps(const policy::Policy& policy,
     if (!planned_names.insert(planned.name()).second) return {};
     if (!has_key_of_a_rule(policy, planned)) continue;
     names.emplace_back(planned.name());
-    std::ranges::move(
-        wanted_config_maps(policy, planned_request(question.request, planned, planned)),
-        std::back_inserter(names));
+    kube::AdmissionRequest update = planned_request(question.request, planned);
+    update.operation = kube::Operation::update;  // The stored version is not fetched yet.
+    std::ranges::move(wanted_config_maps(policy, update), std::back_inserter(names));
   }
   if (!names.empty() && owners_may_confirm(policy, question))
     names.emplace_back(policy::confirmations_config_map);

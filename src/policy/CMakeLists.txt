@@ -39,6 +39,7 @@ add_room(policy
     judge/config_rules/limited_fields.cpp
     judge/config_rules/unused_defaults.cpp
     judge/files/applicable_rules.cpp
+    judge/files/bundled_minio.cpp
     judge/files/change_record.cpp
     judge/files/chart_upgrade.cpp
     judge/files/config_map_text.cpp

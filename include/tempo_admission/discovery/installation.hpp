@@ -180,6 +180,7 @@ struct Installation {
       {};                   // shared by all installations of the build
   std::string config = {};  // the contents of tempo.yaml; empty if unknown
   bool is_config_secret = false;
+  bool has_bundled_minio = false;  // The rendered chart has the claim of its MinIO.
   // The contents of the overrides file that tempo.yaml refers to. Empty if the file is unknown or
   // in a Secret.
   std::string overrides = {};

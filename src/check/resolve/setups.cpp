@@ -50,6 +50,7 @@ policy::Setup setup_shared_by_all_containers(const Installation& installation) {
   for (const discovery::TempoFile& file : installation.files)
     if (file.kind == Content::overrides) setup.overrides_object = planned_object_of(file);
   if (installation.has_variables) setup.likely_expand_env = true;
+  if (installation.has_bundled_minio) setup.bundled_store = "MinIO";
   setup.containers = running_containers(installation);
   return setup;
 }

@@ -377,6 +377,13 @@ class ContainerInstallationFinder {
     };
   }
 
+  bool has_claim_of_bundled_minio(const Container& container, const Origin& origin,
+                                  const DeploymentScope& scope) {
+    const std::string instance = container.release.substr(container.release.find('/') + 1);
+    return container.chart.name == "tempo-distributed" &&
+           claims_[&scope].find("claim '" + instance + "-minio'", origin.place) != nullptr;
+  }
+
   // Adds the container to its group. ConfigMaps and Secrets are looked up relative to `origin`.
   void add_container(const Container& container, const Origin& origin,
                      const DeploymentScope& scope) {
@@ -394,6 +401,7 @@ class ContainerInstallationFinder {
     for (auto& mounted : reader.process.file_systems)
       if (const VolumeClaim* claim = claims_[&scope].find(mounted.volume, origin.place))
         mounted.storage_class = claim->storage_class;
+    installation.has_bundled_minio |= has_claim_of_bundled_minio(container, origin, scope);
     append(group.draft.endpoints, ports_.find_endpoints(container, scope, reader.process.ports));
     if (config)
       group.draft.config =

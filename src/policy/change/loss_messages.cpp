@@ -190,8 +190,8 @@ constexpr auto fixed_loss_messages = std::to_array<FixedLossMessage>({
     {.kind = LossCause::Kind::bundled_store,
      .message =
          "the bundled MinIO would be dropped; its volume would be deleted with all stored traces",
-     .hint = "move the blocks to an object store outside the release first, or annotate MinIO's "
-             "claim with helm.sh/resource-policy: keep",
+     .hint = "move the blocks to an object store outside the release first; to keep the volume, "
+             "annotate MinIO's claim with helm.sh/resource-policy=keep before you confirm",
      .new_value = "no-minio"},
     {.kind = LossCause::Kind::claims,
      .message = "with fewer replicas, Kubernetes would delete a claim that holds traces",

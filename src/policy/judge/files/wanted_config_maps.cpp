@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "policy/judge/files/bundled_minio.hpp"
 #include "policy/judge/files/copies.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/review.hpp"
@@ -20,15 +21,16 @@ std::vector<std::string> wanted_config_maps(const Policy& policy,
                                             const kube::AdmissionRequest& request) {
   // Get the policy's rules as they apply in this namespace.
   const Model& model = in_namespace(policy, request.namespace_name).model();
-  if (!request.is_core("ConfigMap") || !request.sub_resource.empty() ||
-      is_exempt(model.exempt, request))
+  if (!(request.is_core("ConfigMap") || request.is_core("Secret")) ||
+      !request.sub_resource.empty() || is_exempt(model.exempt, request))
     return {};
   const Review review{{.request = request}, model};
   // Before an upgrade changes the ConfigMap NAME (the original), a Helm hook can try out the new
   // contents by creating the copy NAME-preflight. That creation is checked as if it were an update
   // of the original, so the original must be fetched.
-  const bool creates_copy =
-      request.operation == kube::Operation::create && !original_of(review, request.object).empty();
+  const bool creates_copy = request.is_core("ConfigMap") &&
+                            request.operation == kube::Operation::create &&
+                            !original_of(review, request.object).empty();
   const auto effective_request =
       creates_copy ? for_original(review, kube::Operation::update) : request;
   std::vector<std::string> names;
@@ -37,6 +39,8 @@ std::vector<std::string> wanted_config_maps(const Policy& policy,
   // the ConfigMap with the other file (the neighbour) must be fetched too.
   if (auto neighbour = neighbour_of({{.request = effective_request}, model}))
     names.push_back(std::move(neighbour->name));
+  if (std::string minio = name_of_dropped_minio(effective_request); !minio.empty())
+    names.push_back(std::move(minio));
   return names;
 }
 

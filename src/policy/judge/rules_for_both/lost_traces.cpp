@@ -18,6 +18,7 @@
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/checked_files.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/files/bundled_minio.hpp"
 #include "policy/judge/files/change_record.hpp"
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
@@ -50,8 +51,11 @@ namespace {
 // Holds how long and where traces are kept before and after the update. Each LossCause points into
 // these states, so they must not move.
 struct ComparedStates {
-  ComparedStates(const FilePair& stored, const FilePair& updated)
-      : before(stored.retention_and_storage()), after(updated.retention_and_storage()) {}
+  ComparedStates(const Review& review, const FilePair& stored, const FilePair& updated)
+      : before(stored.retention_and_storage()), after(updated.retention_and_storage()) {
+    if (before.backend.text == "s3" && drops_bundled_minio(review, before.endpoint))
+      before.bundled_store = "MinIO";
+  }
 
   RetentionAndStorage before;
   RetentionAndStorage after;
@@ -180,7 +184,8 @@ class UpdateComparison {
       neighbour.should_report_unread = true;
       return causes_alone;
     }
-    const ComparedStates& states = with_neighbour_.emplace(both_files->before, both_files->after);
+    const ComparedStates& states =
+        with_neighbour_.emplace(review_, both_files->before, both_files->after);
     // Check again that the two ConfigMaps belong together. That depends on tempo.yaml, which may
     // have been read only now.
     if (!files_.is_same_installation(states.after.overrides_path)) return causes_alone;
@@ -310,7 +315,7 @@ class UpdateComparison {
   const FilePair& before_;
   const FilePair& after_;
   // The causes point into these states.
-  const ComparedStates object_alone_{before_, after_};
+  const ComparedStates object_alone_{review_, before_, after_};
   std::optional<ComparedStates> with_neighbour_;
   std::optional<RetentionAndStorage> state_until_restart_;
   std::optional<RetentionAndStorage> tempo_2_state_;
