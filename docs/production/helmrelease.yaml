@@ -22,6 +22,7 @@ spec:
       - /webhooks/4/namespaceSelector/matchExpressions/1
       - /webhooks/5/namespaceSelector/matchExpressions/1
       - /webhooks/6/namespaceSelector/matchExpressions/1
+      - /webhooks/7/namespaceSelector/matchExpressions/1
   chart:
     spec:
       sourceRef: {kind: GitRepository, name: flux-system}

@@ -252,3 +252,49 @@ webhooks:
     expression: |-
       ['tempo.yaml', 'tempo.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
         (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
+- name: unlabelled.tempo-admission.io
+  clientConfig:
+    service:
+      name: tempo-admission
+      namespace: tempo-admission
+      port: 443
+      path: /mutate
+  admissionReviewVersions: [v1]
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  reinvocationPolicy: IfNeeded
+  sideEffects: None
+  timeoutSeconds: 3
+  rules:
+  - apiGroups: [""]
+    apiVersions: [v1]
+    resources: [configmaps]
+    operations: [CREATE, UPDATE]
+    scope: Namespaced
+  namespaceSelector:
+    matchExpressions:
+    - key: kubernetes.io/metadata.name
+      operator: NotIn
+      values: [kube-node-lease, kube-system, tempo-admission]
+  objectSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: NotIn
+      values: [tempo]
+  matchConditions:
+  - name: may-be-tempos
+    expression: |-
+      (object != null && object.metadata.?name.orValue('').contains('tempo')) ||
+      (object != null && (
+        'tempo.yaml' in object.?data.orValue({}) ||
+        'tempo.yaml.gz' in object.?data.orValue({}) ||
+        'tempo.yaml' in object.?binaryData.orValue({}) ||
+        'tempo.yaml.gz' in object.?binaryData.orValue({})))
+  - name: is-of-no-tempo-chart
+    expression: |-
+      !(object != null && object.metadata.?labels[?'helm.sh/chart'].orValue('')
+        .matches('^(grafana-tempo|tempo|tempo-distributed)-v?[0-9]+([._]|$)'))
+  - name: has-files
+    expression: |-
+      ['overrides.yaml', 'overrides.yaml.gz', 'tempo.yaml', 'tempo.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
+        (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))

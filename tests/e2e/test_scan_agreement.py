@@ -36,6 +36,7 @@ LABELS = [{}, tempo_labels(), tempo_labels(), tempo_labels(), tempo_labels(team=
 VERSIONS = [None, "2.8.2", "2.10.8", "3.0.3"]
 SINCE_2_10 = GOOD_OVERRIDES + "    metrics_generator: {max_active_entities: 5000}\n"
 FLAT = "overrides:\n  team-a: {ingestion_rate_limit_bytes: 1000000, ingestion_burst_size_bytes: 2000000}\n"
+TYPO = GOOD_OVERRIDES + "  team-c: {ingestoin: {}}\n"  # An empty tenant would be refused without the label too.
 TEXTS = [GOOD_OVERRIDES, SINCE_2_10, SINCE_2_10, FLAT, BAD_OVERRIDES, GOOD_OVERRIDES.replace("000000", "0000000")]
 CONFIG = "storage: {trace: {backend: local, local: {path: /var/tempo}}}\noverrides: {per_tenant_override_config: /conf/%s, %s}\n"
 # Without this, Tempo's built-in rate is above the cap of LIMITS.
@@ -129,7 +130,7 @@ def test_the_webhook_does_what_the_scan_says(cluster, stored, installation, poli
         is_unguarded = ("scan/unguarded", one.key) in found
         if one.name in results and (is_unguarded or one.key == "overrides.yaml"):
             seen["unguarded" if is_unguarded else "guarded"] += 1
-            assert edit(cluster, one, BAD_OVERRIDES + "  team-c:\n").ok == is_unguarded, (one, result)
+            assert edit(cluster, one, TYPO).ok == is_unguarded, (one, result)
         seen["by label"] += ("manifest/webhook-refuses", "overrides.yaml") in found
     assert min(seen[kind] for kind in ("clean", "denied", "guarded", "unguarded")) >= 3, seen
     assert bool(seen["by label"]) == (policy != "pinned"), seen
@@ -138,7 +139,7 @@ def test_the_webhook_does_what_the_scan_says(cluster, stored, installation, poli
 def test_the_command_of_the_hint_guards_the_file(cluster, stored, installation):
     flags, plain = enforce(installation, stored[0].namespace, POLICIES["default"]), stored[0]
     hint, = {found["hint"] for found in results_of(flags, stored)["plain"]["findings"] if found["code"] == "scan/unguarded"}
-    assert edit(cluster, plain, BAD_OVERRIDES).ok
+    assert edit(cluster, plain, TYPO).ok
     cluster.kubectl(*shlex.split(hint.splitlines()[-1])[1:])
-    assert not edit(cluster, plain, BAD_OVERRIDES).ok
+    assert not edit(cluster, plain, TYPO).ok
     assert "unguarded" not in results_of(flags, stored)["plain"]

@@ -13,7 +13,7 @@ tempo:
 recognize:
   # Objects of these charts count as labelled app.kubernetes.io/name: tempo.
   charts: [tempo, tempo-distributed, grafana-tempo]
-  # Other ConfigMaps that are evidently Tempo's get warnings, and are never refused.
+  # Other ConfigMaps that are evidently Tempo's are refused only for a loss or an empty tenant.
   unlabelled: true
 exempt:
   namespaces: [kube-system]

@@ -46,7 +46,7 @@ takes the place of all for a resource as soon as a rule has a webhook of its own
 {{- $selections := include "tempo-admission.selections" $policy | fromJsonArray }}
 {{- $validating := include "tempo-admission.webhooksOfRules" (list $policy $selections) | fromJson }}
 {{- $forms := include "tempo-admission.forms" . | fromYaml }}
-{{- $mutating := dict }}
+{{- $mutating := pick $validating "unlabelled" }}
 {{- range $resource := list "services" "configmaps" }}
 {{- $plain := dict }}
 {{- range $name, $webhook := omit $validating "unlabelled" }}

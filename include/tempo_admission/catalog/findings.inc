@@ -597,7 +597,7 @@ FINDING(scan_not_annotated, "scan/not-annotated", warning,
 FINDING(scan_not_restorable, "scan/not-restorable", warning,
         "a ConfigMap that passes only by the ratchet: the webhook would refuse to create it again")
 FINDING(scan_unguarded, "scan/unguarded", warning,
-        "a file or a workload of Tempo that the webhook never refuses, whatever it holds")
+        "a file or a workload of Tempo whose errors the webhook would accept")
 
 FINDING(policy_unknown_key, "policy/unknown-key", error, "an unknown key")
 FINDING(policy_duplicate_key, "policy/duplicate-key", error, "a duplicate key")

@@ -182,7 +182,7 @@ struct RuleHit {
   Mode mode = Mode::off;
   bool would_patch = false;    // it had annotations to add (added when mode is enforce)
   bool would_deny = false;     // one of its findings denies, or would if it were enforced
-  bool is_unlabelled = false;  // the object lacks its labels, so the rule only warns
+  bool is_unlabelled = false;  // the object lacks its labels, so most errors only warn
 };
 
 // A finding that the policy has turned off.

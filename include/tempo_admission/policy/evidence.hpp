@@ -23,6 +23,8 @@ enum class Evidence : std::uint8_t {
   one_reading,
   // No rule selects the object. Its files merely look like Tempo's.
   unlabelled,
+  // The update harms every version of Tempo, so it is enforced even without the labels.
+  certain_harm,
 
   // Is the finding only a notice?
 

@@ -37,8 +37,9 @@ bool has_overrides_api(const ConfigMapUnderRule& config_map, Side side) {
 }  // namespace
 
 RuleResult ConfigMapUnderRule::close() {
-  const Mode mode =
-      is_unlabelled ? findings.collector().mode_of(rule.mode, {Evidence::unlabelled}) : rule.mode;
+  const Mode mode = is_unlabelled && findings.refusals().empty()
+                        ? findings.collector().mode_of(rule.mode, {Evidence::unlabelled})
+                        : rule.mode;
   return {.hit = {.rule = model.services.size() + rule_index(),
                   .mode = mode,
                   .is_unlabelled = is_unlabelled},

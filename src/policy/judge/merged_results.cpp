@@ -15,6 +15,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
@@ -74,7 +75,8 @@ void add_object_problem(const Review& review, std::optional<Diagnostic> problem,
   review.collector().add({.rule = rule.name,
                           .mode = strictest.mode,
                           .key = rule.keys.front(),
-                          .what = *std::move(problem)},
+                          .what = *std::move(problem),
+                          .evidence = evidence_if(strictest.is_unlabelled, Evidence::unlabelled)},
                          result);
 }
 

@@ -77,7 +77,7 @@ struct Model {
   std::vector<std::string> removed_rules;  // inherited rules to which it gives `mode: off`
   TempoSettings tempo;
   Exemptions exempt;
-  bool recognizes_unlabelled = false;  // ConfigMaps that are evidently Tempo's get warnings
+  bool recognizes_unlabelled = false;  // ConfigMaps that are evidently Tempo's are checked
   yaml::Limits text_limits = default_text_limits;  // for all files of one object
   std::uint64_t text_steps =
       default_text_steps;  // for the new files of a review, and again for the stored ones

@@ -85,6 +85,7 @@ constexpr auto evidence_table = [] {
 
       // These kinds have no effect here. They mark findings for the code that later merges the
       // findings and formats the answer.
+      make_row_with_uniform_outcome(Evidence::certain_harm, unchanged),
       make_row_with_uniform_outcome(Evidence::retention_limit, unchanged),
       make_row_with_uniform_outcome(Evidence::inherited, unchanged),
       make_row_with_uniform_outcome(Evidence::just_corrected, unchanged),

@@ -60,7 +60,7 @@ bool TenantFindings::add(Finding finding, const Handling& handling) {
       !finding.evidence.has(Evidence::retention_limit) &&
       collector_.enforcement_of(finding.evidence) != Enforcement::warn)
     finding.evidence.add(of_undo_);
-  finding.evidence.add(shared_);
+  if (!finding.evidence.has(Evidence::certain_harm)) finding.evidence.add(shared_);
   finding.rule = rule_.name;
   if (collector_.follows_from_name(what)) {
     suppressed_.emplace(what.position, what.code);

@@ -36,7 +36,8 @@ class TenantFindings {
   // The order in which surplus findings are dropped; the heaviest never are.
   enum Weight : std::uint8_t { of_old, of_warning, of_error, heaviest };
 
-  // `cap` raises the number of findings that are kept. All findings get the `shared` evidence.
+  // `cap` raises the number of findings that are kept. All findings get the `shared` evidence,
+  // except those with Evidence::certain_harm.
   TenantFindings(const FindingCollector& collector, const TextRule& rule, std::size_t cap = 0,
                  EvidenceSet shared = {}, Asker asker = Asker::api_server)
       : rule_(rule),

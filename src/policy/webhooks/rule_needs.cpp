@@ -19,11 +19,9 @@ constexpr WebhookForm for_services{.name = "services.tempo-admission.io",
                                    .condition = "",
                                    .needs_both_phases = true};
 
-// The API server tests every ConfigMap for it, so once is enough. It never fails closed.
-constexpr WebhookForm for_unlabelled{.name = "unlabelled.tempo-admission.io",
-                                     .resource = "configmaps",
-                                     .condition = "has-files",
-                                     .only_validates = true};
+// It also gets the ConfigMaps of other products, so it never fails closed.
+constexpr WebhookForm for_unlabelled{
+    .name = unlabelled_webhook, .resource = "configmaps", .condition = "has-files"};
 
 // Neither ever fails closed: a rollout must not depend on this program.
 constexpr const char* for_workloads = "workloads.tempo-admission.io";
@@ -176,7 +174,7 @@ void add_needs(const Model& model, RuleNeeds needs, const Selection& sent,
   all.push_back(std::move(needs));
 }
 
-// All rules share one webhook for the ConfigMaps without Tempo's labels, which are only warned of.
+// All rules share one webhook for the ConfigMaps without Tempo's labels.
 void add_needs_of_unlabelled(const Model& model, std::vector<RuleNeeds>& all) {
   const std::size_t first = all.size();
   const Selection presets = selection_of_presets(for_unlabelled);

@@ -13,6 +13,8 @@
 
 namespace tempo_admission::policy {
 
+inline constexpr const char* unlabelled_webhook = "unlabelled.tempo-admission.io";
+
 // The names of the presets' webhooks, in the order in which they are written.
 [[nodiscard]] std::vector<std::string> webhook_names();
 

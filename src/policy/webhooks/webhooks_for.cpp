@@ -29,7 +29,8 @@ std::vector<Webhook> in_written_order(std::map<std::string, Webhook> by_name) {
 void add_mutating(const Model& model, const std::string& resource, std::vector<RuleNeeds> all,
                   std::map<std::string, Webhook>& mutating) {
   std::erase_if(all, [&](const RuleNeeds& needs) {
-    return needs.exact.resource != resource || needs.selection.form->only_validates;
+    return needs.exact.resource != resource || needs.selection.form->only_validates ||
+           needs.sent_by.name == unlabelled_webhook;
   });
   const std::vector<std::string> of_presets = webhook_names();
   if (std::ranges::all_of(
@@ -61,6 +62,8 @@ RegisteredWebhooks webhooks_for(const Policy& policy) {
     validating.emplace(webhook->name, *webhook);
   for (const char* resource : {"services", "configmaps"})
     add_mutating(policy.model(), resource, all, mutating);
+  if (const auto unlabelled = validating.find(unlabelled_webhook); unlabelled != validating.end())
+    mutating.insert(*unlabelled);
   return {in_written_order(std::move(mutating)), in_written_order(std::move(validating))};
 }
 

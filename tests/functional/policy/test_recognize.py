@@ -13,6 +13,7 @@ from support.objects import (
 from support.program import check_json, run
 
 CRASHES = "overrides:\n  team-a:\n"
+TYPO = "overrides:\n  team-a: {ingestion: {rate_limit_byte: 1}}\n"
 CONFIG = "storage:\n  trace:\n    backend: local\n    local: {path: /var/tempo}\n    wal: {path: /var/wal}\n"
 LOKI = "overrides:\n  team-a:\n    ingestion_rate_mb: 4\n"
 MIMIR = "overrides:\n  team-a:\n    ingestion_rate: 10000\n    ingestion_tenant_shard_size: 3\n"
@@ -51,11 +52,11 @@ def test_each_of_bitnamis_components_is_scraped_once(name, component, number, sc
 
 
 @pytest.mark.parametrize("name, data", [
-    ("tempo-overrides", {"overrides.yaml": CRASHES}),
-    ("traces", {"overrides.yaml": CRASHES, "tempo.yaml": CONFIG}),
+    ("tempo-overrides", {"overrides.yaml": TYPO}),
+    ("traces", {"overrides.yaml": TYPO, "tempo.yaml": CONFIG}),
     ("traces", {"tempo.yaml": CONFIG + "sever: {}\n"}),
     ("traces", {"tempo.yaml": CONFIG + "server: [\n"}),
-    ("loki-and-tempo", {"overrides.yaml": GOOD_TENANT + "  team-b:\n"})])
+    ("loki-and-tempo", {"overrides.yaml": GOOD_TENANT + "  team-b: {ingestoin: {}}\n"})])
 def test_an_unlabelled_config_map_gets_warnings_and_is_allowed(name, data):
     made = config_map(name, data)
     for request in ({}, {"operation": "UPDATE", "old": config_map(name, {"overrides.yaml": GOOD_TENANT})}):
@@ -97,11 +98,11 @@ def test_files_of_others_get_no_word(name, data, labels):
     assert set(answer(config_map(name, data, **labels))) == {"uid", "allowed"}
 
 
-def test_nothing_unlabelled_is_refused_whatever_the_rules_protect(policy):
+def test_the_protections_of_a_rule_need_the_label(policy):
     file = policy("extends: default\ntenants: [{name: overrides, allowedChangers: [jane], deleteProtection: true}]\n"
                   "configs: [{name: config, mode: enforce}]\n")
     stored = config_map("tempo", {"overrides.yaml": GOOD_TENANT, "tempo.yaml": CONFIG})
-    broken = config_map("tempo", {"overrides.yaml": CRASHES, "tempo.yaml": CONFIG + "sever: {}\n"})
+    broken = config_map("tempo", {"overrides.yaml": TYPO, "tempo.yaml": CONFIG + "sever: {}\n"})
     assert answer(broken, "--policy", file, operation="UPDATE", old=stored)["allowed"]
     assert answer(None, "--policy", file, operation="DELETE", old=stored)["allowed"]
 

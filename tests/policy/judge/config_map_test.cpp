@@ -228,7 +228,8 @@ TEST(ValidateConfigMap, Case115JudgesATextThatComesAsTheLabelGoes) {
   EXPECT_FALSE(decision.allowed);
   EXPECT_TRUE(find_code(decision, "overrides/null-tenant"));
   const auto unlabelled = without_label(config_map(Json::object()));
-  EXPECT_TRUE(validate(default_policy(), update(invalid, unlabelled)).allowed) << "nothing ties it";
+  const auto typo = without_label(overrides_map("overrides:\n  a: {typo: 1}\n"));
+  EXPECT_TRUE(validate(default_policy(), update(typo, unlabelled)).allowed) << "nothing ties it";
 }
 
 TEST(ValidateConfigMap, Case115JudgesADeletionOnlyWhereARuleAsksSomethingOfIt) {

@@ -9,6 +9,7 @@
 // not check can forge the whole record, but could also cause the loss of traces directly.
 #include "policy/judge/files/change_record.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <chrono>
 #include <cstddef>
@@ -19,8 +20,10 @@
 #include <string_view>
 #include <utility>
 #include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/files/unlabelled.hpp"
 #include "policy/judge/merged_results.hpp"
 #include "policy/judge/review.hpp"
+#include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -241,7 +244,10 @@ bool records_changes(const Review& review) {
       !request.is_core("ConfigMap"))
     return false;
   return has_selected_file(review, TextFormat::overrides) ||
-         has_selected_file(review, TextFormat::config);
+         has_selected_file(review, TextFormat::config) ||
+         std::ranges::any_of(review.rules, [&](const TextRule& rule) {
+           return may_be_unlabelled_under(review.model, rule, request);
+         });
 }
 
 void keep_record(const Review& review, ReviewResult& result) {

@@ -78,7 +78,8 @@ class ChangeHistory {
   std::optional<ChangeRecord> reverted_change_;
 };
 
-// Returns whether the reviewed object keeps a record of its last change.
+// Returns whether the reviewed object may keep a record of its last change. An unlabelled ConfigMap
+// gets one only if a rule then recognizes its files.
 [[nodiscard]] bool records_changes(const Review& review);
 
 // In the mutating phase, adds the patch that writes the record to `result`. In the validating

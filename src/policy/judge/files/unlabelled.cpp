@@ -78,14 +78,19 @@ bool takes_unlabelled(const Model& model, const TextRule& rule) {
          (rule.format == TextFormat::overrides || rule.format == TextFormat::config);
 }
 
+bool may_be_unlabelled_under(const Model& model, const TextRule& rule,
+                             const kube::AdmissionRequest& request) {
+  const auto& object = request.object;
+  return takes_unlabelled(model, rule) && request.is_core("ConfigMap") && object.present() &&
+         lacks_only_the_name_label(rule.filter, object, request) && !is_of_other_product(object);
+}
+
 // Returns whether the rule applies to the request's ConfigMap although the name label is missing.
 // Both the ConfigMap as a whole and the file under one of the rule's keys must look like Tempo's.
 bool is_unlabelled_under(const Model& model, const TextRule& rule,
                          const kube::AdmissionRequest& request, Readings& readings) {
   const auto& object = request.object;
-  if (!takes_unlabelled(model, rule) || !request.is_core("ConfigMap") || !object.present() ||
-      !lacks_only_the_name_label(rule.filter, object, request) || is_of_other_product(object))
-    return false;
+  if (!may_be_unlabelled_under(model, rule, request)) return false;
   const auto name = object.name().empty() ? object.generate_name() : object.name();
   const auto kind = rule.format == TextFormat::config ? FileKind::config : FileKind::overrides;
   const auto is_tempo_file = [&](const std::string& key) {

@@ -30,6 +30,10 @@ namespace tempo_admission::policy {
 // or for the overrides file.
 [[nodiscard]] bool takes_unlabelled(const Model& model, const TextRule& rule);
 
+// Returns whether is_unlabelled_under() may hold, without reading a file.
+[[nodiscard]] bool may_be_unlabelled_under(const Model& model, const TextRule& rule,
+                                           const kube::AdmissionRequest& request);
+
 // Returns whether the rule checks the request's new ConfigMap although Tempo's label is missing.
 // All of these conditions must hold:
 // - takes_unlabelled() is true, and the rule would select the ConfigMap if it had the label.

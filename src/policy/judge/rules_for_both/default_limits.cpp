@@ -297,7 +297,7 @@ class DefaultLimitsChecker {
     const TextRule& rule = review_.model.texts[rule_index];
     finding.rule = rule.name;
     finding.key = checked_.get_from_reviewed_object(config_map_.rule.format, Side::written).key;
-    // A ConfigMap that lacks Tempo's label, and only looks like Tempo's, is never refused.
+    // A ConfigMap that lacks Tempo's label, and only looks like Tempo's, may break a limit.
     finding.evidence.add(evidence_if(config_map_.is_unlabelled, Evidence::unlabelled));
     const bool writes_only_overrides = config_map_.rule.format == TextFormat::overrides;
     if (writes_only_overrides) {

@@ -33,6 +33,7 @@
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
@@ -93,7 +94,8 @@ class UpdateComparison {
         files_(config_map.files),
         budget_for_stored_files_(stored_budget),
         before_(before),
-        after_(after) {}
+        after_(after),
+        is_unlabelled_(config_map.is_unlabelled) {}
 
   // Compares the stored ConfigMap with the new one. Also reads the ConfigMap with Tempo's other
   // file (the neighbour) if that can confirm or rule out a loss.
@@ -247,9 +249,9 @@ class UpdateComparison {
     const bool depends_on_neighbour =
         cause.is_about_retention() && !has_all_files && !is_set_in_reviewed_entry;
     if (!depends_on_neighbour) return true;
-    // A webhook that reads no ConfigMaps refuses no loss that needs both files. To refuse the undo
-    // would protect nothing, and would break every rollback.
-    if (!review_.fetched.may_read_config_maps) return true;
+    // If the other ConfigMap is never read, no loss that needs both files is refused. To refuse the
+    // undo would protect nothing, and would break every rollback.
+    if (!review_.fetched.may_read_config_maps || is_unlabelled_) return true;
     // The undo restores the old retention only if Tempo's other ConfigMap has not shortened it
     // since.
     return review_.history->is_retention_kept_by_neighbour() &&
@@ -314,6 +316,7 @@ class UpdateComparison {
   Effort& budget_for_stored_files_;
   const FilePair& before_;
   const FilePair& after_;
+  bool is_unlabelled_;
   // The causes point into these states.
   const ComparedStates object_alone_{review_, before_, after_};
   std::optional<ComparedStates> with_neighbour_;
@@ -478,6 +481,8 @@ std::vector<AssignedFinding> find_lost_traces(const CheckedFiles& checked, Effor
     // The loss is located in the fetched ConfigMap, so its position would mean nothing here.
     if (file_evaluation == nullptr) loss.finding.what.position = Position();
     const ConfigMapUnderRule& reporting = file_evaluation != nullptr ? *file_evaluation : *primary;
+    const bool is_certain = loss.finding.what.code == code::change_loses_traces.code;
+    loss.finding.evidence.add(evidence_if(is_certain, Evidence::certain_harm));
     loss.finding.key = after.file(reporting.rule.format).key;
     findings.push_back({reporting.rule_index(), std::move(loss.finding), loss.handling});
   }

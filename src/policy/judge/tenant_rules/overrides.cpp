@@ -253,6 +253,17 @@ class OverridesJudge {
     return tenant == nullptr ? EvidenceSet() : evidence_of_edit(problem, *tenant, ratchet, mode);
   }
 
+  // An unlabelled ConfigMap has no ratchet, so its stored file is searched here.
+  bool is_newly_empty_in_unlabelled_file(const Diagnostic& what,
+                                         const tempo::Tenant* tenant) const {
+    if (!config_map_.is_unlabelled || !config_map_.request.old_object.present() ||
+        what.code != code::overrides_null_tenant.code || tenant == nullptr)
+      return false;
+    return std::ranges::none_of(
+        stored_or_empty(config_map_.readings.before.first_text(config_map_.rule)).tenants,
+        [&](const tempo::Tenant& stored) { return stored.is_null && stored.name == tenant->name; });
+  }
+
   void note_under_ratchet(const ConfigMapText& text, const Ratchet& ratchet, const Diagnostic& what,
                           const tempo::Tenant* tenant) {
     Diagnostic advised = with_way_out(config_map_, what).value_or(what);
@@ -262,6 +273,8 @@ class OverridesJudge {
         what.code == code::overrides_no_rate_limit.code && lost_rates_.erase(tenant) > 0;
     EvidenceSet evidence = loses_rate ? evidence_of_lost_rate() : EvidenceSet();
     evidence.add(evidence_of_age(advised, tenant, ratchet, config_map_.rule.mode));
+    evidence.add(
+        evidence_if(is_newly_empty_in_unlabelled_file(what, tenant), Evidence::certain_harm));
     if (improvements_) improvements_->advise_on_wildcard_throttle(advised, config_map_.rule.mode);
     findings_.note(text.key, std::move(advised), evidence);
   }
