@@ -72,6 +72,7 @@ add_room(policy
     judge/rules_for_both/half_upgrade.cpp
     judge/rules_for_both/inherited_retention.cpp
     judge/rules_for_both/lifted_caps.cpp
+    judge/rules_for_both/lost_processors.cpp
     judge/rules_for_both/lost_settings.cpp
     judge/rules_for_both/lost_traces.cpp
     judge/rules_for_both/neighbour_warnings.cpp

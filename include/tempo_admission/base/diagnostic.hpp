@@ -79,6 +79,7 @@ enum class Detail : std::uint8_t {
   depends_on_collector,    // one scrape is by a monitor, and the other by annotations
   advises_replicas,        // the hint is about a number of pods, and not about the finding's field
   lacks_processors,        // nothing gives the metrics-generator a processor
+  loses_processors,        // a first entry omits the processors that its tenant has had
   may_gain_processors,     // a tenant has none, but Tempo's API for overrides can add one
   probes_closed_port,      // a probe asks a port on which Tempo does not listen
   probes_wrong_scheme,     // a probe speaks plain HTTP to a port with TLS, or the reverse

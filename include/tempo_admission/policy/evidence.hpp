@@ -43,7 +43,7 @@ enum class Evidence : std::uint8_t {
 
   // Does the write lose traces?
 
-  outage,  // Tempo would start to refuse all spans of a tenant.
+  outage,  // Tempo would start to refuse all spans of a tenant, or stop generating its metrics.
   // The write only reverts the previous write, so a loss of traces needs no confirmation. If one
   // user made both writes, the revert may also violate a limit of the policy.
   undo,

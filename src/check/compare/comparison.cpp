@@ -263,6 +263,7 @@ class InstallationComparer {
   }
 
   [[nodiscard]] bool is_error_only_in_update(const Diagnostic& diagnostic) const {
+    if (diagnostic.detail == Detail::loses_processors) return true;
     return diagnostic.code == code::overrides_no_rate_limit.code &&
            diagnostic.severity == Severity::error &&
            !collector_.is_error(code::overrides_no_rate_limit);

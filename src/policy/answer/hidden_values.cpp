@@ -34,6 +34,9 @@ constexpr auto case_words = std::to_array<CaseWords>({
      "set 'compaction.compaction_disabled' to true in the tenant"},
     {Detail::lacks_processors, "the metrics-generator has no processors, and makes no metrics",
      "set metrics_generator.processors in overrides.defaults, and in each tenant"},
+    {Detail::loses_processors,
+     "the new entry has no processors, so the tenant's generated metrics would stop",
+     "repeat metrics_generator.processors in the entry, or set it to []"},
     {Detail::lacks_receivers, "the distributor has no receiver that other pods can reach",
      "add one; in tempo-distributed, set traces.otlp.grpc.enabled"},
     {Detail::probes_closed_port,
@@ -103,11 +106,11 @@ void forget_original(const Model& model, std::string_view original, const Review
   for (const Finding& finding : creation.findings) own.insert(identity_in_text(finding));
   for (const SuppressedFinding& one : creation.suppressed)
     own.insert(identity_in_text(one.finding));
-  // Findings about losses, and warnings that are based on Tempo's other ConfigMap, already leave
-  // out all that the writer may not read.
+  // Findings about lost traces or processors, and warnings that are based on Tempo's other
+  // ConfigMap, already leave out all that the writer may not read.
   const auto forget = [&](Finding& finding) {
     const bool is_safe_to_show =
-        is_about_loss(finding.what) ||
+        is_about_loss(finding.what) || finding.what.detail == Detail::loses_processors ||
         (finding.evidence.has(Evidence::fetched_file) && finding.evidence.has(Evidence::advice));
     if (!is_safe_to_show && !own.contains(identity_in_text(finding)))
       say_only_the_code(model, original, finding);

@@ -135,6 +135,7 @@ inline constexpr auto limit_demands = std::to_array<Demand>({
 // Tempo takes that from.
 inline constexpr std::string_view retention_path = "retention";
 inline constexpr std::string_view retention_field = "compaction.block_retention";  // of an entry
+inline constexpr std::string_view processors_field = "metrics_generator.processors";
 
 enum class NameCharset : std::uint8_t { any, tempo, admin_api, dns_label };
 enum class WildcardTenant : std::uint8_t { allowed, required, forbidden };

@@ -32,15 +32,6 @@ bool omits_rate_or_burst(const tempo::Tenant& tenant) {
   });
 }
 
-// Returns whether the entry sets the rate or the burst to 0, which blocks the tenant on purpose.
-bool has_zero_rate_or_burst(const tempo::Tenant& tenant) {
-  return std::ranges::any_of(rate_fields, [&](std::string_view path) {
-    const tempo::Field* field = tenant.field(path);
-    const auto* number = field ? std::get_if<std::int64_t>(&field->value.value) : nullptr;
-    return number != nullptr && *number == 0;
-  });
-}
-
 // Returns whether the whole file was read, and Tempo is not known to reject it.
 bool is_fully_parsed_and_not_rejected(const tempo::OverridesJudgement& file) {
   return file.tempo_accepts != false && file.is_complete;
@@ -54,6 +45,14 @@ bool are_old_rates_known(const tempo::OverridesJudgement& stored) {
 }
 
 }  // namespace
+
+bool has_zero_rate_or_burst(const tempo::Tenant& tenant) {
+  return std::ranges::any_of(rate_fields, [&](std::string_view path) {
+    const tempo::Field* field = tenant.field(path);
+    const auto* number = field ? std::get_if<std::int64_t>(&field->value.value) : nullptr;
+    return number != nullptr && *number == 0;
+  });
+}
 
 // Compares the parsed file before and after the update. Returns the tenants of `after` that are
 // newly blocked by an omitted field.

@@ -11,6 +11,9 @@
 
 namespace tempo_admission::policy {
 
+// Returns whether the entry sets the rate or the burst to 0, which blocks the tenant on purpose.
+[[nodiscard]] bool has_zero_rate_or_burst(const tempo::Tenant& tenant);
+
 // Compares the parsed overrides file before and after an update. Returns the tenants of `after`
 // that omit the rate or the burst. Two kinds of tenants are left out:
 // - a tenant that was blocked in `before` already;

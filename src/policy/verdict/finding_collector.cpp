@@ -58,7 +58,7 @@ constexpr auto evidence_table = [] {
 
       // The write may lose traces in a way that cannot be verified, such as a new storage endpoint.
       make_row_with_uniform_outcome(Evidence::unverifiable, may_raise),
-      // The write makes Tempo refuse all spans of a tenant.
+      // The write makes Tempo refuse all spans of a tenant, or stop generating its metrics.
       make_row_with_uniform_outcome(Evidence::outage, may_raise),
       // Something that the review has not seen may make the write harmless.
       make_row_with_uniform_outcome(Evidence::incomplete, warns),

@@ -35,8 +35,9 @@ def test_an_admitted_tenant_is_warned_of_every_setting(cluster):
     defaults = DEFAULTS | {"read": {"max_search_duration": "3h", "max_metrics_duration": "2h", "max_blocks_per_tag_values_query": 7},
                            "cost_attribution": {"max_cardinality": 50, "dimensions": {"squad": "owner"}}}
     cluster.store(*release("tempo-distributed", {}, defaults))
-    written = cluster.write(release("tempo-distributed", {"wiki": {"ingestion": RATE | BURST}})[-1])
-    lost = {f"{section}.{name}" for section in defaults for name in defaults[section]} - {"ingestion.burst_size_bytes"}
+    written = cluster.write(release("tempo-distributed", {"wiki": {"ingestion": RATE | BURST} | PROCESSORS})[-1])
+    lost = {f"{section}.{name}" for section in defaults for name in defaults[section]}
+    lost -= {"ingestion.burst_size_bytes", "metrics_generator.processors"}
     assert written.is_allowed and named_settings(text_of(written)).keys() >= lost | CAPS
     assert "squad" not in text_of(written) and max(map(len, written.warnings)) <= 256
 
@@ -57,7 +58,7 @@ def test_the_response_is_the_same_whatever_values_the_other_config_map_has(certs
 def test_a_preflight_copy_shows_nothing_of_the_stored_entries(cluster):
     def response(stored):
         cluster.store(*release("tempo", stored))
-        return cluster.write(preflight_copy_of(release("tempo", {"wiki": NEW})[-1])).refusal
+        return cluster.write(preflight_copy_of(release("tempo", {"wiki": NEW | PROCESSORS})[-1])).refusal
 
     assert response({}) == response({"wiki": COMPLETE}) == response({"*": COMPLETE})
 

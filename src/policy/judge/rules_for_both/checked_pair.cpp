@@ -12,6 +12,7 @@
 #include "policy/judge/rules_for_both/entry_advice.hpp"
 #include "policy/judge/rules_for_both/inherited_retention.hpp"
 #include "policy/judge/rules_for_both/lifted_caps.hpp"
+#include "policy/judge/rules_for_both/lost_processors.hpp"
 #include "policy/judge/rules_for_both/lost_traces.hpp"
 #include "policy/judge/rules_for_both/neighbour_warnings.hpp"
 #include "policy/verdict/rule_result.hpp"
@@ -46,6 +47,7 @@ void run_checks_of_last_reading(CheckedFiles& checked) {
 
 CheckedPair check_files_together(CheckedFiles checked) {
   const bool is_last = is_last_reading(checked);
+  refuse_lost_processors(checked);
   if (is_last) run_checks_of_last_reading(checked);
   advise_on_incomplete_entries(checked);
   std::vector<RuleResult> of_defaults = check_default_limits(checked);

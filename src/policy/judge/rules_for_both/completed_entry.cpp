@@ -144,22 +144,31 @@ class EntryCompleter {
            (incomplete_.may_use_values && !value.has_placeholder && (is_list || !value.secret));
   }
 
+  // Returns the list with only its admitted items. If none is, it returns nullopt, except for the
+  // processors, which a new entry may not omit.
+  [[nodiscard]] OptionalValue admitted_part_of_list(const FieldLimits& limits,
+                                                    std::string_view path,
+                                                    const tempo::FieldValue& value) const {
+    constexpr std::size_t max_items = 16;
+    const auto* items = std::get_if<std::vector<std::string>>(&value.value);
+    if (items == nullptr || items->size() > max_items) return std::nullopt;
+    tempo::FieldValue list = value;
+    std::vector<std::string> admitted_items;
+    for (const std::string& item : *items) {
+      list.value = std::vector{item};
+      if (admits(limits, path, list)) admitted_items.push_back(item);
+    }
+    if (admitted_items.empty() && path != processors_field) return std::nullopt;
+    list.value = admitted_items;
+    return list;
+  }
+
   // Returns the value that the limits admit in place of `value`, or nullopt if there is none.
   [[nodiscard]] OptionalValue replacement(const FieldLimits& limits, const std::string& path,
                                           const OptionalValue& value) const {
-    constexpr std::size_t max_items = 16;
     std::vector<tempo::FieldValue> candidates = numbers_in_limits(limits, value);
-    const auto* items = value ? std::get_if<std::vector<std::string>>(&value->value) : nullptr;
-    if (value && items != nullptr && items->size() <= max_items) {
-      tempo::FieldValue list = *value;
-      std::vector<std::string> admitted_items;
-      for (const std::string& item : *items) {
-        list.value = std::vector{item};
-        if (admits(limits, path, list)) admitted_items.push_back(item);
-      }
-      list.value = admitted_items;
-      if (!admitted_items.empty()) candidates.push_back(list);
-    }
+    if (const OptionalValue list = value ? admitted_part_of_list(limits, path, *value) : value)
+      candidates.push_back(*list);
     for (const tempo::FieldValue& candidate : candidates)
       if (admits(limits, path, candidate) &&
           (path != retention_field || !shortens_retention(candidate)))

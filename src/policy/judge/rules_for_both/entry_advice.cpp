@@ -52,13 +52,14 @@ struct EntryFindings {
   Finding* no_rate = nullptr;
   Finding* broken_limit =
       nullptr;  // This is set only if it is in the webhook's refusal of an update.
+  Finding* lost_processors = nullptr;
   Finding* lifted_cap = nullptr;
   Finding* lost_defaults = nullptr;
 
   // Returns the finding that gets the hint, which is the one that the user reads first.
   [[nodiscard]] Finding* leading() const {
     if (no_rate != nullptr && denies(*no_rate)) return no_rate;
-    for (Finding* finding : {broken_limit, no_rate, lifted_cap})
+    for (Finding* finding : {broken_limit, lost_processors, no_rate, lifted_cap})
       if (finding != nullptr) return finding;
     return lost_defaults;
   }
@@ -75,6 +76,10 @@ struct EntryFindings {
     end_hint_with(leading()->what, hint);
   }
 };
+
+bool predates_write(const Finding& finding) {
+  return finding.evidence.has(Evidence::old) || finding.what.is_old;
+}
 
 // A rate or burst of 0 blocks the tenant on purpose.
 bool can_be_completed(const tempo::Tenant& entry) {
@@ -127,10 +132,11 @@ class EntryAdviser {
   void collect_findings(std::span<Finding> listed) {
     for (Finding& finding : listed) {
       const Diagnostic& problem = finding.what;
-      if (finding.key != file_.key || finding.evidence.has(Evidence::old) || problem.is_old)
-        continue;
+      if (finding.key != file_.key || predates_write(finding)) continue;
       if (problem.code == code::overrides_no_rate_limit.code)
         findings_[problem.tenant_name].no_rate = &finding;
+      else if (problem.detail == Detail::loses_processors)
+        findings_[problem.tenant_name].lost_processors = &finding;
       else if (problem.code == code::configmap_cap_lifted.code)
         findings_[problem.tenant_name].lifted_cap = &finding;
       else if (problem.code == code::configmap_defaults_lost.code)
@@ -166,7 +172,9 @@ class EntryAdviser {
 
   [[nodiscard]] bool needs_advice(const tempo::Tenant& entry, const EntryFindings& findings,
                                   const tempo::Tenant* stored) const {
-    if (findings.no_rate != nullptr || findings.lifted_cap != nullptr) return true;
+    if (findings.no_rate != nullptr || findings.lost_processors != nullptr ||
+        findings.lifted_cap != nullptr)
+      return true;
     if (stored_entries_ == nullptr || !counts_as_new(stored)) return false;
     const bool may_get_new_warning = is_under_wildcard(entry) && config_map_.review.has_writer() &&
                                      !config_map_.review.is_of_copy;
