@@ -26,6 +26,7 @@ struct Setting {
 
   Origin origin = Origin::unset;
   bool has_variable = false;     // The value is unknown because it contains a variable.
+  bool is_declared = false;      // The pod spec names that variable in `env`.
   bool is_from_literal = false;  // A variable was expanded with a literal from the pod spec.
   // The decoded value, or the raw string if it contains a variable; nullopt for Go's zero value.
   std::optional<decltype(FieldValue::value)> value = {};

@@ -92,12 +92,11 @@ bool matches_affected_tenant(const Suppression& entry, const LossCause& cause) {
 
 // Returns whether the suppression confirms that the setting becomes a variable, such as
 // ${RETENTION}. When the ConfigMap is reviewed, the variable's value is not visible, so the user is
-// told to confirm `newValue: unknown`. When the workload is reviewed later, the value is visible,
-// but the same suppression must still work.
+// told to confirm `newValue: unknown`. The workload then declares the variable, and the same
+// suppression must still work, or the release would be left half applied.
 bool confirms_change_to_variable(const Suppression& entry, const LossCause& cause) {
-  const bool is_variable_with_known_value = cause.after->is_from_literal;
-  return is_variable_with_known_value && entry.code == code::change_not_known.code &&
-         entry.new_value == "unknown";
+  return cause.declares_variable() && entry.code == code::change_not_known.code &&
+         (entry.new_value == "unknown" || entry.new_value.starts_with("variable-"));
 }
 
 // Returns whether the entry matches the cause by its tenant, field and values.
@@ -106,7 +105,7 @@ bool confirms_loss_by_values(const Suppression& entry, const LossCause& cause) {
       !(entry.paths.empty() || is_one_of(cause.after->field, entry.paths)))
     return false;
   return (entry.code == finding_code_of(cause) && matches_old_and_new_value(entry, cause)) ||
-         confirms_change_to_variable(entry, cause);
+         confirms_location || confirms_change_to_variable(entry, cause);
 }
 
 // Returns a `newValue` that identifies a change by a digest of the written contents, for use when

@@ -93,6 +93,12 @@ struct LossCause {
   [[nodiscard]] bool may_mention_removed_entry() const {
     return removes_overrides && edited_tenant == tenant && !hidden.tenant;
   }
+  // Returns whether the pods get their first value for a variable that the file already has. That
+  // is the second step of moving a setting into the variable.
+  [[nodiscard]] bool declares_variable() const {
+    return before->has_variable && !before->is_declared &&
+           (after->is_from_literal || before->value == after->value);
+  }
   [[nodiscard]] bool is_certain() const { return missing.empty(); }
   [[nodiscard]] bool is_found_via_fetched_config_map() const {
     return evidence.has(Evidence::neighbour);

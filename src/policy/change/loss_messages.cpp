@@ -26,6 +26,7 @@
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/shell.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/loss.hpp"
@@ -73,6 +74,17 @@ constexpr auto retention_keys = std::to_array<RetentionKey>({
 // Returns up to six digits that identify the text in a message, and are too few to reveal it.
 std::string short_digest(std::string_view text) {
   return std::to_string(fnv1a<std::uint32_t>(text) % 1'000'000U);
+}
+
+// A later change of a variable gets another `newValue` than the move into that variable. The
+// variables that stand for tempo-operator's settings are not the user's, so nobody moves into them.
+std::string format_unknown_value(const LossCause& cause) {
+  const bool was_variable = cause.before->has_variable || cause.before->is_from_literal;
+  if (!was_variable || !cause.after->has_variable || cause.declares_variable()) return "unknown";
+  const std::string written = cause.after->as_written() ? *cause.after->as_written() : "";
+  for (const std::string_view name : {operator_storage_variable, operator_duration_variable})
+    if (written.find(name) != written.npos) return "unknown";
+  return "variable-" + short_digest(written);
 }
 
 // Returns a phrase such as "tenants 'a', 'b', 'c' and 2 more". The causes that are about a single
@@ -370,7 +382,7 @@ std::string format_new_value_of_setting(const LossCause& cause) {
   const Setting& after = *cause.after;
   if (const FixedLossMessage* fixed = find_fixed_loss_message(cause); fixed && fixed->new_value)
     return fixed->new_value;
-  if (!after.is_known()) return "unknown";
+  if (!after.is_known()) return format_unknown_value(cause);
   if (cause.kind == LossCause::Kind::retention) return format_retention(after);
   if (cause.kind == LossCause::Kind::multitenancy)
     return after.is_on() ? "multitenant" : "single-tenant";

@@ -69,6 +69,7 @@ Setting unknown_setting_with_variables(std::string text, Position position, Cont
   return {.text = std::move(text),
           .missing = std::move(missing),
           .has_variable = true,
+          .is_declared = !values.empty(),
           .position = position};
 }
 

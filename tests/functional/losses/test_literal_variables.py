@@ -45,10 +45,10 @@ def test_a_change_passes_the_webhook_with_the_entries_that_check_prints(certs, t
         assert not refusals()
 
 
-def test_an_entry_for_an_unknown_value_confirms_a_variable_and_no_written_value(tmp_path, policy):
+def test_an_entry_for_an_unknown_value_confirms_no_known_cut(tmp_path, policy):
     confirming = policy("extends: default\nsuppressions: [{code: change/not-known, newValue: unknown, reason: intended}]")
     variable = pull_request(tmp_path / "variable", release("720h", "720h"), release("720h", "168h"))
-    assert codes(variable.said()) == ["change/loses-traces"] and not variable.said(".", "--policy", confirming)
+    assert codes(variable.said()) == codes(variable.said(".", "--policy", confirming)) == ["change/loses-traces"]
     written = pull_request(tmp_path / "written", release("720h", "900h"), release("720h", None))
     assert "change/loses-traces" in codes(written.said(".", "--policy", confirming))
 
