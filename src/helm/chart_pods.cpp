@@ -174,7 +174,7 @@ void add_mounts(const ChartPod& pod, std::span<const Value> extra_mounts,
     const std::string path(string_of(find_member(extra_mount, "mountPath")));
     FileSystem& mount =
         file_systems.emplace_back(build_mount(text_at(extra_mount, "name"), path, pod));
-    mount.volume = describe_volume_with_sub_path(mount.volume, extra_mount);
+    if (!mount.volume.empty()) mount.sub_path = sub_path_of(extra_mount);
   }
 }
 

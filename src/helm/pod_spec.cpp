@@ -233,11 +233,8 @@ std::string claim_of_template(std::string_view name, std::string_view stateful_s
   return "claim " + in_quotes(std::string(name) + '-' + std::string(stateful_set) + "-0");
 }
 
-std::string describe_volume_with_sub_path(std::string volume, const Value& mount) {
-  const auto part =
-      current_scalar_text_at(mount, "subPath") + current_scalar_text_at(mount, "subPathExpr");
-  if (volume.empty() || part.empty()) return volume;
-  return "directory " + in_quotes(part) + " of " + volume;
+std::string sub_path_of(const Value& mount) {
+  return current_scalar_text_at(mount, "subPath") + current_scalar_text_at(mount, "subPathExpr");
 }
 
 bool asks_for_injection(std::string_view key, std::string_view value) {

@@ -36,6 +36,7 @@ namespace {
 // the chart bundles with Tempo (MinIO) does not move either.
 void mark_storage_as_left_in_old_namespace(RetentionAndStorage& state) {
   if (!state.volume.text.empty()) state.volume.text += " in another namespace";
+  state.directory_on_volume.clear();
   state.bundled_store.clear();
 }
 

@@ -47,7 +47,8 @@ TempoContainer container_in(const Files& files) {
 
 Texts volumes_of(const TempoContainer& container) {
   Texts volumes;
-  for (const FileSystem& one : container.file_systems) volumes[one.path] = one.volume;
+  for (const FileSystem& one : container.file_systems)
+    volumes[one.path] = one.sub_path.empty() ? one.volume : one.volume + '/' + one.sub_path;
   return volumes;
 }
 
@@ -78,12 +79,11 @@ TEST(Volumes, OfAPodLastUnlessTheyGoWithIt) {
       "{name: c, mountPath: /c}, {name: d, mountPath: /d}, {name: e, mountPath: /e}]",
       "[{name: b, persistentVolumeClaim: {claimName: old}}, {name: c, emptyDir: {}},"
       "{name: d, nfs: {server: nas, path: /t}}, {name: e, ephemeral: {}}]");
-  EXPECT_EQ(volumes_of(container_in({{"tempo.yaml", pod}})),
-            (Texts{{"/a/", "claim 'data-tempo-0'"},
-                   {"/b/", "directory 'x' of claim 'old'"},
-                   {"/c/", ""},
-                   {"/d/", "nfs volume 'nas:/t'"},
-                   {"/e/", ""}}));
+  EXPECT_EQ(volumes_of(container_in({{"tempo.yaml", pod}})), (Texts{{"/a/", "claim 'data-tempo-0'"},
+                                                                    {"/b/", "claim 'old'/x"},
+                                                                    {"/c/", ""},
+                                                                    {"/d/", "nfs volume 'nas:/t'"},
+                                                                    {"/e/", ""}}));
 }
 
 TEST(Volumes, OfComposeLastIfTheyHaveANameOrAPath) {

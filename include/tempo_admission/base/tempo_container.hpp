@@ -54,6 +54,7 @@ struct FileSystem {
   // Identifies the persistent storage, such as "claim 'data'". The same storage always gets the
   // same string. Empty if the files are deleted with the container or its pod.
   std::string volume = {};
+  std::string sub_path = {};  // The directory of `volume` that is mounted, if it is not the root.
   // Who owns the volume when it is newly created:
   //  - `as_in_image` (a Docker volume): the owner of that directory in the image, or else root.
   //  - `root`: a PersistentVolumeClaim, with most storage drivers.

@@ -92,10 +92,8 @@ void add_probe(const yaml::Value& parent, const std::string& path, std::vector<P
 [[nodiscard]] std::string describe_persistent_volume(const yaml::Value& volume);
 // Describes the claim that a StatefulSet creates from a claim template for its first pod.
 [[nodiscard]] std::string claim_of_template(std::string_view name, std::string_view stateful_set);
-// Adds the `subPath` of a `volumeMounts` item to the description `volume`, as in "directory 'wal'
-// of claim 'data'". Returns `volume` unchanged if it is empty or there is no `subPath`.
-[[nodiscard]] std::string describe_volume_with_sub_path(std::string volume,
-                                                        const yaml::Value& mount);
+// Returns the `subPath` or `subPathExpr` of a `volumeMounts` item, or "".
+[[nodiscard]] std::string sub_path_of(const yaml::Value& mount);
 
 // Returns whether a key at any depth asks a mutating webhook to inject sidecars or volumes, as
 // vault.hashicorp.com/agent-inject does.

@@ -104,7 +104,8 @@ void add_mount(const Value& mount, const Value& pod, const Object& workload,
   FileSystem& added = reader.process.file_systems.emplace_back(
       FileSystem{.path = normalize_directory(text_at(mount, "mountPath")),
                  .access = access,
-                 .volume = helm::describe_volume_with_sub_path(storage, mount)});
+                 .volume = storage,
+                 .sub_path = storage.empty() ? "" : helm::sub_path_of(mount)});
   for (const Value& claim : items_at(*workload.tree, "spec.volumeClaimTemplates"))
     if (text_at(claim, "metadata.name") == text_at(mount, "name"))
       set_claim_details(claim, *workload.tree, added);

@@ -104,6 +104,9 @@ bool confirms_loss_by_values(const Suppression& entry, const LossCause& cause) {
   if (!matches_affected_tenant(entry, cause) ||
       !(entry.paths.empty() || is_one_of(cause.after->field, entry.paths)))
     return false;
+  // A move may be certain for the webhook and uncertain for `check`, so either code confirms it.
+  const bool confirms_location = entry.new_value.starts_with("place-") &&
+                                 entry.new_value == format_new_storage_location(cause);
   return (entry.code == finding_code_of(cause) && matches_old_and_new_value(entry, cause)) ||
          confirms_location || confirms_change_to_variable(entry, cause);
 }

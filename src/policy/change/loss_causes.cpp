@@ -83,6 +83,14 @@ std::string_view text_without_variables(const Setting& setting) {
   return setting.text;
 }
 
+// A storage location is only hashed, so its format is arbitrary. Changing it would invalidate
+// existing confirmations.
+constexpr const char* same_backend_marker = "in";
+
+std::string location_line(const Setting& setting) {
+  return std::string(setting.field).append("=").append(text_without_variables(setting)) + '\n';
+}
+
 // Compares two retentions, whose `number` is their length in nanoseconds.
 bool may_retention_get_shorter(const Setting& before, const Setting& after) {
   if (before.is_known() && after.is_known()) return after.number < before.number;
@@ -128,6 +136,11 @@ class LossCauseFinder {
     const bool storage_certainly_moves =
         !causes_.empty() && causes_[0].kind == Kind::storage && causes_[0].is_certain();
     if (storage_certainly_moves) causes_[0].new_storage_location = new_storage_location();
+    if (storage_certainly_moves && keeps_directory_on_volume()) {
+      // The files are the same, but the webhook sees the path and the mount in separate writes.
+      mark_uncertain(causes_[0], "the mount moves too, and both must take effect together");
+      causes_[0].evidence.add(Evidence::unverifiable);
+    }
     if (!before_.multitenancy.is_same(after_.multitenancy))
       causes_.push_back(
           cause_for_changed_setting(Kind::multitenancy, before_.multitenancy, after_.multitenancy));
@@ -185,17 +198,11 @@ class LossCauseFinder {
   // Returns a string that identifies the new storage location, with FIELD=VALUE for each changed
   // setting. A user confirms an intended move with a digest of this string.
   [[nodiscard]] std::string new_storage_location() const {
-    // The string is only hashed, so this marker is arbitrary. Changing it would invalidate existing
-    // confirmations.
-    constexpr const char* same_backend_marker = "in";
     const bool keeps_backend = before_.backend.is_same(after_.backend);
     std::string location = keeps_backend ? same_backend_marker : after_.backend.text;
     const auto add_to_location = [&](const Setting* old_setting, const Setting& new_setting) {
       if (keeps_backend && old_setting != nullptr && old_setting->is_same(new_setting)) return;
-      location.append(new_setting.field)
-          .append("=")
-          .append(text_without_variables(new_setting))
-          .append("\n");
+      location += location_line(new_setting);
     };
     for (std::size_t i = 0; i < after_.address.size(); ++i)
       add_to_location(i < before_.address.size() ? &before_.address[i] : nullptr,
@@ -231,6 +238,22 @@ class LossCauseFinder {
     return after_.deletes_claims_on_scale_down && after_.claims.number < before_.claims.number;
   }
 
+  [[nodiscard]] bool keeps_directory_on_volume() const {
+    return !before_.directory_on_volume.empty() &&
+           before_.directory_on_volume == after_.directory_on_volume;
+  }
+
+  // Adds a cause if the same volume is mounted higher or deeper. If the path has just moved with
+  // the mount, the webhook already sees the new path on both sides. So the confirmation of that
+  // path is accepted here too.
+  void add_cause_if_mount_moved() {
+    if (before_.directory_on_volume.empty() || after_.directory_on_volume.empty() ||
+        !add_cause_if_setting_changed(Kind::mount, before_.mount, after_.mount))
+      return;
+    causes_.back().new_storage_location =
+        same_backend_marker + location_line(after_.address.front());
+  }
+
   // Compares the volume that holds the traces of the backend "local". Other backends have no
   // volume.
   void compare_volumes() {
@@ -238,7 +261,9 @@ class LossCauseFinder {
     if (!had_volume) return;
     if (scale_down_deletes_claims())
       causes_.push_back(cause_for_changed_setting(Kind::claims, before_.claims, after_.claims));
-    if (add_cause_if_setting_changed(Kind::volume, before_.volume, after_.volume)) {
+    const bool moves = !keeps_directory_on_volume();
+    if (moves && before_.volume.is_same(after_.volume)) add_cause_if_mount_moved();
+    if (moves && add_cause_if_setting_changed(Kind::volume, before_.volume, after_.volume)) {
       const bool has_new_volume = !after_.volume.text.empty();
       if (has_new_volume)
         mark_uncertain(causes_.back(), "the new volume may or may not have the same files");

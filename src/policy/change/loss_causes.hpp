@@ -25,6 +25,7 @@ struct LossCause {
     storage,           // The backend, bucket, prefix or local path changes.
     endpoint,          // The object store has another host.
     volume,            // The volume with the traces is dropped or replaced.
+    mount,             // The volume is mounted so that Tempo uses another directory on it.
     claims,            // A scale-down deletes the volume claims of the removed pods.
     config_file,       // The ConfigMap loses its tempo.yaml.
     bundled_store,     // The MinIO that came with Tempo's chart is removed.
@@ -51,8 +52,8 @@ struct LossCause {
   // The facts that decide whether the write is refused or only gets a warning, such as "the write
   // reverts the previous change".
   EvidenceSet evidence = {};
-  // The new storage settings, if the storage certainly moves. Only a digest of this string is
-  // printed, which lets the user confirm a move to exactly this location.
+  // The new storage settings, if they or the mount certainly change. Only a digest of this string
+  // is printed, which lets the user confirm a move to exactly this location.
   std::string new_storage_location = {};
 
   AffectedTenants affects = AffectedTenants::without_overrides;
@@ -84,7 +85,7 @@ struct LossCause {
            kind == Kind::overrides_path;
   }
   [[nodiscard]] bool is_about_volume() const {
-    return kind == Kind::volume || kind == Kind::claims;
+    return kind == Kind::volume || kind == Kind::mount || kind == Kind::claims;
   }
   // These return whether a message may say that the tenant's overrides were added or removed. If
   // the tenant's name must be kept secret (`hidden.tenant`), so must the existence of its

@@ -205,6 +205,10 @@ constexpr auto fixed_loss_messages = std::to_array<FixedLossMessage>({
      .hint = "move the blocks to an object store outside the release first; to keep the volume, "
              "annotate MinIO's claim with helm.sh/resource-policy=keep before you confirm",
      .new_value = "no-minio"},
+    {.kind = LossCause::Kind::mount,
+     .message = "the volume's mount would move, so Tempo would use another directory on it; stored "
+                "traces would become unreadable",
+     .hint = "keep the mountPath, or set a subPath that leads to the same directory"},
     {.kind = LossCause::Kind::claims,
      .message = "with fewer replicas, Kubernetes would delete a claim that holds traces",
      .hint = "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain (in the tempo chart, "
@@ -392,12 +396,17 @@ std::string format_new_value_of_setting(const LossCause& cause) {
          short_digest(std::string(after.field) + after.text);
 }
 
+std::string format_new_storage_location(const LossCause& cause) {
+  return cause.new_storage_location.empty() ? ""
+                                            : "place-" + short_digest(cause.new_storage_location);
+}
+
 std::string new_value_for_confirmation(const LossCause& cause) {
-  const bool storage_moves = !cause.new_storage_location.empty();
-  if (!storage_moves) return format_new_value_of_setting(cause);
+  const bool storage_moves =
+      cause.kind == LossCause::Kind::storage && !cause.new_storage_location.empty();
   // A digest of the bucket alone would confirm the move too, but with any prefix or endpoint. A
   // digest of the whole new location is narrower.
-  return "place-" + short_digest(cause.new_storage_location);
+  return storage_moves ? format_new_storage_location(cause) : format_new_value_of_setting(cause);
 }
 
 // Returns the finding for a group of causes in the usual case, where names and values may be shown.

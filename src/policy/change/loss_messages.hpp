@@ -27,6 +27,9 @@ namespace tempo_admission::policy {
 // prefix.
 [[nodiscard]] std::string new_value_for_confirmation(const LossCause& cause);
 
+// Returns that digest of the new location, or "" if the cause has none.
+[[nodiscard]] std::string format_new_storage_location(const LossCause& cause);
+
 // Returns a string such as "14d", "unlimited" or "unknown".
 [[nodiscard]] std::string format_retention(const Setting& retention);
 // Parses a retention such as "14d", "336h" or "unlimited" into nanoseconds. Returns nullopt if the

@@ -9,10 +9,12 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <utility>
 #include "tempo_admission/base/container_directory.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/unknown_values.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
@@ -43,15 +45,18 @@ constexpr auto backend_fields = std::to_array<BackendFields>({
      .endpoint = "storage.trace.azure.endpoint_suffix"},
 });
 
-// Returns the deepest mount of any container that contains the path, or null if no mount does.
-const FileSystem* find_deepest_mount(const Setting& path, const Setup& setup) {
+// Returns the deepest mount of any container that contains the path, or null if no mount does. Also
+// returns the absolute path in that container.
+std::pair<const FileSystem*, std::string> find_deepest_mount(const Setting& path,
+                                                             const Setup& setup) {
   const auto depth = [](const FileSystem* mount) {
     return mount == nullptr ? 0 : normalize_directory(mount->path).size();
   };
-  const FileSystem* deepest = nullptr;
+  std::pair<const FileSystem*, std::string> deepest;
   for (const TempoContainer& container : setup.containers) {
     const FileSystem* mount = find_mount_containing(path.text, container);
-    if (deepest == nullptr || depth(mount) > depth(deepest)) deepest = mount;
+    if (depth(mount) > depth(deepest.first))
+      deepest = {mount, normalize_directory(path.text, container.directory)};
   }
   return deepest;
 }
@@ -59,9 +64,17 @@ const FileSystem* find_deepest_mount(const Setting& path, const Setup& setup) {
 // Records the volume that holds the path of the backend "local".
 void record_local_volume(const Setting& path, const Setup& setup, RetentionAndStorage& state) {
   if (setup.containers.empty()) state.volume.missing = "the volumes of Tempo are not known";
-  const FileSystem* mount = find_deepest_mount(path, setup);
+  const auto [mount, directory] = find_deepest_mount(path, setup);
   if (mount == nullptr) return;
-  state.volume.text = mount->volume;
+  // Confirmations have a digest of this text.
+  state.volume.text = mount->sub_path.empty()
+                          ? mount->volume
+                          : "directory " + in_quotes(mount->sub_path) + " of " + mount->volume;
+  state.mount.text = normalize_directory(mount->path);
+  if (!mount->volume.empty() && path.is_known())
+    state.directory_on_volume =
+        mount->volume +
+        normalize_directory(directory.substr(state.mount.text.size()), mount->sub_path);
   // A StatefulSet's claim template creates one PersistentVolumeClaim per replica, and `claims`
   // counts them. Any other volume counts as one. With `whenScaled: Delete`, scaling down deletes
   // the claims of the removed pods, and the traces on them.

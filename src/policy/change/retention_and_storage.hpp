@@ -33,6 +33,9 @@ struct RetentionAndStorage : tempo::Retentions {
   // The members of this group are for the backend "local".
   bool has_no_volume = false;  // It is certain that no volume holds the path.
   Setting volume = {};         // The name of the volume that holds the path, if one is known.
+  Setting mount = {};          // The path at which that volume is mounted.
+  // Identifies the volume and the directory on it that hold the traces, however they are mounted.
+  std::string directory_on_volume = {};
   std::optional<Setting> storage_class = {};  // This is the class of that volume, if it is known.
   Setting claims = {};  // This counts the PersistentVolumeClaims, if each pod has its own.
   bool deletes_claims_on_scale_down =

@@ -90,7 +90,7 @@ def test_check_gives_every_spelling_the_same_findings(tmp_path, form):
         for attempt in range(draws(4, 40)):
             spelled = respelled(draw, before), respelled(draw, after)
             assert verdict(f"{number}-{attempt}", *spelled) == expected, spelled
-    assert losses == 3
+    assert losses == 4
 
 
 def test_a_relative_path_is_on_the_volume_at_the_working_directory(tmp_path):

@@ -16,8 +16,8 @@ namespace {
 
 // "retention a, endpoint?": the kind and the tenant of each cause, and whether it is uncertain.
 std::string causes_between(const WrittenTempo& written_before, const WrittenTempo& written_after) {
-  constexpr std::array kinds = {"retention", "blocks", "storage", "endpoint",    "volume",
-                                "claims",    "config", "store",   "multitenancy"};
+  constexpr std::array kinds = {"retention", "blocks", "storage", "endpoint", "volume",
+                                "mount",     "claims", "config",  "store",    "multitenancy"};
   const ParsedTempo old(written_before);
   const ParsedTempo now(written_after);
   const Setup old_setup{.containers = old.containers};
