@@ -305,9 +305,20 @@ void report_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& 
   if (rollout.is_refused()) return;
   DuplicateWarningFilter filter(rollout, files, workload, old_verdict, new_verdict);
   std::set<std::pair<FindingKind, policy::Mode>> seen_kinds;
-  for (const MountedFinding& finding : new_verdict.nonfatal_findings)
-    if (seen_kinds.emplace(kind_of(finding), finding.mode).second && filter.should_report(finding))
-      rollout.add(pod_template_field, make_warning(rollout, finding));
+  for (const MountedFinding& finding : new_verdict.nonfatal_findings) {
+    if (!seen_kinds.emplace(kind_of(finding), finding.mode).second ||
+        !filter.should_report(finding))
+      continue;
+    policy::Finding warning = make_warning(rollout, finding);
+    rollout.add(pod_template_field, warning);
+    if (finding.code != code::manifest_no_volume.code) continue;
+    // The first warning has no room for this, and the user gets no other before it is too late.
+    warning.what.message =
+        "add the volume now, because that replaces the pod, and a StatefulSet must be recreated "
+        "for it";
+    warning.what.hint = "if this Tempo is disposable, mount an emptyDir to end these warnings";
+    rollout.add(pod_template_field, std::move(warning));
+  }
 }
 
 }  // namespace tempo_admission::admission

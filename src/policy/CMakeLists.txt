@@ -37,6 +37,7 @@ add_room(policy
     judge/config_rules/config.cpp
     judge/config_rules/effective_limits.cpp
     judge/config_rules/limited_fields.cpp
+    judge/config_rules/missing_volume.cpp
     judge/config_rules/unused_defaults.cpp
     judge/files/applicable_rules.cpp
     judge/files/bundled_minio.cpp

@@ -10,7 +10,7 @@ MOVE = object()
 def base_of(chart):
     """Values without a finding."""
     if chart.startswith("tempo@"):
-        return {}
+        return {"persistence": {"enabled": True}}
     values = {"storage": {"trace": S3}} | RECEIVER
     kafka = {"ingest": {"kafka": {"address": "kafka:9092"}}, "liveStore": {"config": {"complete_block_timeout": "30m"}}}
     return values | kafka if chart == KAFKA else values

@@ -88,6 +88,7 @@ enum class Detail : std::uint8_t {
   probes_mutual_tls,       // an HTTP probe asks a port that requires a client certificate
   probes_sidecar,          // only an injected sidecar could answer a probe
   lacks_receivers,         // other pods reach no receiver of a distributor
+  lacks_volume,            // nothing is mounted where Tempo keeps its traces
   lists_supported_fields,  // no known name is near
   cannot_make_directory,   // Tempo exits, because its user may not create a directory in the image
   fails_to_start,          // the container cannot start, as when its command is a flag

@@ -539,6 +539,9 @@ FINDING(manifest_memory_ballast, "manifest/memory-ballast", warning,
 FINDING(manifest_read_only_path, "manifest/read-only-path", fatal_start,
         "a path that Tempo writes, and that no writable volume covers",
         .otherwise = "warning if Tempo may start without writing there")
+FINDING(manifest_no_volume, "manifest/no-volume", warning,
+        "a retention of more than 24 hours for traces that are on no volume",
+        .is_about_absence = true, .needs_all_values = true, .is_only_advice = true)
 FINDING(manifest_client_port, "manifest/client-port", warning,
         "`check`: a client that names a port on which this Tempo is not reached")
 FINDING(manifest_client_without_tenant, "manifest/client-without-tenant", warning,

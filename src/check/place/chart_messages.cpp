@@ -63,8 +63,8 @@ helm::ValuesKey find_values_key(std::string_view path, const TenantFile& file) {
 void append_values_key_to_hint(ReportedFinding& reported, const TenantFile& file) {
   Diagnostic& diagnostic = reported.finding.what;
   // These findings are fixed by changing the pod, not the field that they are about.
-  if (diagnostic.code == code::config_closed_port.code ||
-      diagnostic.code == code::config_unwritable_path.code)
+  if (is_one_of(diagnostic.code, {code::config_closed_port.code, code::config_unwritable_path.code,
+                                  code::manifest_no_volume.code}))
     return;
   // The chart sets this receiver to null. Overriding it with null removes it in Helm 3, but not in
   // Helm 4.

@@ -39,6 +39,8 @@ constexpr auto case_words = std::to_array<CaseWords>({
      "repeat metrics_generator.processors in the entry, or set it to []"},
     {Detail::lacks_receivers, "the distributor has no receiver that other pods can reach",
      "add one; in tempo-distributed, set traces.otlp.grpc.enabled"},
+    {Detail::lacks_volume, "the retention is over 24h, but all traces are lost with the pod",
+     "mount a volume (persistence.enabled), or use an object store"},
     {Detail::probes_closed_port,
      "a probe asks a port on which Tempo does not listen, so new pods fail",
      "give server.http_listen_port and probes the Services' port"},

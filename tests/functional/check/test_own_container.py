@@ -91,7 +91,7 @@ def test_only_tempos_own_command_line_is_judged():
 def test_the_hint_about_a_flag_works_and_shows_no_value(wrong, hint, right):
     [found] = kubernetes(args=[wrong])
     assert hint in found["hint"] and "hunter2" not in json.dumps(found)
-    assert kubernetes(args=[right]) == []
+    assert kubernetes(args=[right], mounts=["/var/tempo"]) == []
 
 
 def test_a_flag_is_reported_at_the_service_that_passes_it(tmp_path):

@@ -19,7 +19,8 @@ def test_each_element_of_an_application_set_is_a_release_with_its_values(tmp_pat
 
 
 @pytest.mark.parametrize(("template", "keep", "codes", "is_complete"), [
-    ("{{keep}}", "96h", [], True), ("{{keep}}", "4d", ["config/wrong-type"], True), ("{{ lower .keep }}", "96H", [], False)])
+    ("{{keep}}", "96h", ["manifest/no-volume"], True), ("{{keep}}", "4d", ["config/wrong-type"], True),
+    ("{{ lower .keep }}", "96H", [], False)])
 def test_an_element_fills_in_a_parameter_or_leaves_it_unknown(tmp_path, template, keep, codes, is_complete):
     helm = {"parameters": [{"name": "tempo.retention", "value": template}]}
     source = {"repoURL": "https://example.com", "chart": "tempo", "targetRevision": "2.2.4", "helm": helm}

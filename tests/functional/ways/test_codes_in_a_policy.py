@@ -104,6 +104,8 @@ CHECKED = {
     "manifest/flag-as-command": manifests(config_map({"main.yaml": text(STORAGE)}), deployment(container(command=[FLAG], args=[]))),
     "manifest/memory-ballast": manifests(config_map({"main.yaml": text(STORAGE)}), deployment(
         container(args=[FLAG, "-mem-ballast-size-mbs=64"], resources={"limits": {"memory": "64Mi"}}))),
+    "manifest/no-volume": manifests(*running({"compactor": {"compaction": {"block_retention": "90h"}},
+                                              "storage": {"trace": {"backend": "local", "local": {"path": "/var/tempo/blocks"}}}})),
     "manifest/remote-write": manifests(*running({"metrics_generator": {"storage": WRITES}}),
                                        an_object("monitoring.coreos.com/v1", "Prometheus", spec={})),
     "manifest/unlabelled-ring": manifests(*running({"memberlist": {"join_members": ["dns+ring:7946"]}}, "distributor"), LOKI),

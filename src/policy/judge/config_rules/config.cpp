@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "policy/judge/config_rules/limited_fields.hpp"
+#include "policy/judge/config_rules/missing_volume.hpp"
 #include "policy/judge/config_rules/unused_defaults.hpp"
 #include "policy/judge/files/config_map_text.hpp"
 #include "policy/tenants/comparison_cost.hpp"
@@ -78,6 +79,7 @@ class ConfigJudge {
     findings_.note_unlisted(text_->key, judgement, after_.effort(),
                             [&](const auto&) { return are_old; });
     if (accepts != false) check_limits();
+    if (accepts != false) check_volume(judgement.diagnostics);
     if (config_map_.is_readable_by_many()) check_credentials();
   }
 
@@ -166,6 +168,13 @@ class ConfigJudge {
         return report(what, is_old(what) && applied_before(limit));
       });
     }
+  }
+
+  // If the pod has a volume elsewhere, Tempo's own findings have the better advice.
+  void check_volume(const Diagnostics& of_tempo) {
+    if (std::ranges::count(of_tempo, code::config_unkept_path.code, &Diagnostic::code) > 0) return;
+    if (auto warning = check_for_missing_volume(config_map_, *text_))
+      findings_.note(text_->key, *std::move(warning));
   }
 
   void check_credentials() {
