@@ -64,6 +64,15 @@ webhooks:
     expression: |-
       ['overrides.yaml', 'overrides.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
         (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
+  - name: changes-the-object
+    expression: |-
+      object == null || oldObject == null ||
+      object.?data != oldObject.?data || object.?binaryData != oldObject.?binaryData ||
+      object.?immutable != oldObject.?immutable ||
+      object.metadata.?labels != oldObject.metadata.?labels ||
+      object.metadata.?annotations != oldObject.metadata.?annotations ||
+      object.metadata.?ownerReferences.orValue([]).exists(r,
+        !(r in oldObject.metadata.?ownerReferences.orValue([])))
 - name: tenants.tempo-admission.io
   clientConfig:
     service:
@@ -95,6 +104,15 @@ webhooks:
     expression: |-
       ['tenants.yaml', 'tenants.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
         (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
+  - name: changes-the-object
+    expression: |-
+      object == null || oldObject == null ||
+      object.?data != oldObject.?data || object.?binaryData != oldObject.?binaryData ||
+      object.?immutable != oldObject.?immutable ||
+      object.metadata.?labels != oldObject.metadata.?labels ||
+      object.metadata.?annotations != oldObject.metadata.?annotations ||
+      object.metadata.?ownerReferences.orValue([]).exists(r,
+        !(r in oldObject.metadata.?ownerReferences.orValue([])))
 - name: config.tempo-admission.io
   clientConfig:
     service:
@@ -126,6 +144,15 @@ webhooks:
     expression: |-
       ['tempo.yaml', 'tempo.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
         (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
+  - name: changes-the-object
+    expression: |-
+      object == null || oldObject == null ||
+      object.?data != oldObject.?data || object.?binaryData != oldObject.?binaryData ||
+      object.?immutable != oldObject.?immutable ||
+      object.metadata.?labels != oldObject.metadata.?labels ||
+      object.metadata.?annotations != oldObject.metadata.?annotations ||
+      object.metadata.?ownerReferences.orValue([]).exists(r,
+        !(r in oldObject.metadata.?ownerReferences.orValue([])))
 - name: config-secrets.tempo-admission.io
   clientConfig:
     service:
@@ -157,6 +184,15 @@ webhooks:
     expression: |-
       ['tempo.yaml', 'tempo.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
         (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
+  - name: changes-the-object
+    expression: |-
+      object == null || oldObject == null ||
+      object.?data != oldObject.?data || object.?binaryData != oldObject.?binaryData ||
+      object.?immutable != oldObject.?immutable ||
+      object.metadata.?labels != oldObject.metadata.?labels ||
+      object.metadata.?annotations != oldObject.metadata.?annotations ||
+      object.metadata.?ownerReferences.orValue([]).exists(r,
+        !(r in oldObject.metadata.?ownerReferences.orValue([])))
 - name: services-by-chart.tempo-admission.io
   clientConfig:
     service:
@@ -235,6 +271,15 @@ webhooks:
     expression: |-
       ['overrides.yaml', 'overrides.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
         (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
+  - name: changes-the-object
+    expression: |-
+      object == null || oldObject == null ||
+      object.?data != oldObject.?data || object.?binaryData != oldObject.?binaryData ||
+      object.?immutable != oldObject.?immutable ||
+      object.metadata.?labels != oldObject.metadata.?labels ||
+      object.metadata.?annotations != oldObject.metadata.?annotations ||
+      object.metadata.?ownerReferences.orValue([]).exists(r,
+        !(r in oldObject.metadata.?ownerReferences.orValue([])))
 - name: config-by-chart.tempo-admission.io
   clientConfig:
     service:
@@ -276,6 +321,15 @@ webhooks:
     expression: |-
       ['tempo.yaml', 'tempo.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
         (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
+  - name: changes-the-object
+    expression: |-
+      object == null || oldObject == null ||
+      object.?data != oldObject.?data || object.?binaryData != oldObject.?binaryData ||
+      object.?immutable != oldObject.?immutable ||
+      object.metadata.?labels != oldObject.metadata.?labels ||
+      object.metadata.?annotations != oldObject.metadata.?annotations ||
+      object.metadata.?ownerReferences.orValue([]).exists(r,
+        !(r in oldObject.metadata.?ownerReferences.orValue([])))
 - name: config-secrets-by-chart.tempo-admission.io
   clientConfig:
     service:
@@ -317,6 +371,15 @@ webhooks:
     expression: |-
       ['tempo.yaml', 'tempo.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
         (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
+  - name: changes-the-object
+    expression: |-
+      object == null || oldObject == null ||
+      object.?data != oldObject.?data || object.?binaryData != oldObject.?binaryData ||
+      object.?immutable != oldObject.?immutable ||
+      object.metadata.?labels != oldObject.metadata.?labels ||
+      object.metadata.?annotations != oldObject.metadata.?annotations ||
+      object.metadata.?ownerReferences.orValue([]).exists(r,
+        !(r in oldObject.metadata.?ownerReferences.orValue([])))
 - name: unlabelled.tempo-admission.io
   clientConfig:
     service:

@@ -22,6 +22,16 @@
 {{- if and . (le (len $expression) 16384) }}{{ $expression }}{{ end }}
 {{- end }}
 
+{{- define "tempo-admission.changesObject" -}}
+object == null || oldObject == null ||
+object.?data != oldObject.?data || object.?binaryData != oldObject.?binaryData ||
+object.?immutable != oldObject.?immutable ||
+object.metadata.?labels != oldObject.metadata.?labels ||
+object.metadata.?annotations != oldObject.metadata.?annotations ||
+object.metadata.?ownerReferences.orValue([]).exists(r,
+  !(r in oldObject.metadata.?ownerReferences.orValue([])))
+{{- end }}
+
 {{- define "tempo-admission.mayBeTempos" -}}
 (object != null && object.metadata.?name.orValue('').contains('tempo')) ||
 (object != null && (

@@ -115,7 +115,11 @@ rules:
 {{- with .webhook }}
 namespaceSelector: {{ printf "kubernetes.io/metadata.name %s %s" (ternary "NotIn" "In" (empty .namespaces)) (.namespaces | default $exempt | join ",") | list | include "tempo-admission.labelSelector" }}
 objectSelector: {{ .labels | default list | include "tempo-admission.labelSelector" }}
-{{- with .conditions }}
+{{- $conditions := .conditions | default list }}
+{{- if and .closed (not $mutates) }}
+{{- $conditions = append $conditions (dict "name" "changes-the-object" "expression" (include "tempo-admission.changesObject" .)) }}
+{{- end }}
+{{- with $conditions }}
 matchConditions: {{ toJson . }}
 {{- end }}
 {{- end }}

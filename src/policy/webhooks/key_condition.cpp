@@ -170,6 +170,17 @@ MatchCondition release_condition(const std::vector<std::string>& globs) {
           "object.metadata.?labels[?'name'].orValue('')" + matches_one_of(globs, "[.]")};
 }
 
+MatchCondition change_condition() {
+  return {"changes-the-object",
+          "object == null || oldObject == null ||\n"
+          "object.?data != oldObject.?data || object.?binaryData != oldObject.?binaryData ||\n"
+          "object.?immutable != oldObject.?immutable ||\n"
+          "object.metadata.?labels != oldObject.metadata.?labels ||\n"
+          "object.metadata.?annotations != oldObject.metadata.?annotations ||\n"
+          "object.metadata.?ownerReferences.orValue([]).exists(r,\n"
+          "  !(r in oldObject.metadata.?ownerReferences.orValue([])))"};
+}
+
 MatchCondition own_chart_condition(const std::string& chart) {
   return {"is-of-the-chart", for_either_object(label_of(helm_chart_label) + ".orValue('')" +
                                                matches_one_of({chart + "-*"}))};

@@ -40,6 +40,9 @@ using DataKeys = std::set<std::string, std::less<>>;
 [[nodiscard]] MatchCondition namespace_condition(const std::vector<std::string>& globs);
 // The new Secret holds a Helm release with one of these names. A dot matches only a dot.
 [[nodiscard]] MatchCondition release_condition(const std::vector<std::string>& globs);
+// The write creates or deletes the object, or changes anything that a rule can refuse. It is false
+// for an unchanged apply and for the removal of a finalizer or an owner.
+[[nodiscard]] MatchCondition change_condition();
 // These two are about the new or the stored object. The chart may have any version.
 [[nodiscard]] MatchCondition own_chart_condition(const std::string& chart);
 [[nodiscard]] std::string label_test(const std::string& key, const std::vector<std::string>& globs);

@@ -48,7 +48,8 @@ std::string hidden_by_conditions(const RuleNeeds& needs, const Webhook& webhook)
     const auto is_included = [&text = expression](const MatchCondition& needed) {
       return includes_expression(text, needed.expression);
     };
-    if (std::ranges::any_of(needs.exact.conditions, is_included)) continue;
+    if (std::ranges::any_of(needs.exact.conditions, is_included) || is_included(change_condition()))
+      continue;
     const std::string condition =
         "match condition '" + name + "' of webhook '" + webhook.name + "' ";
     if (name == merged_condition_name) {

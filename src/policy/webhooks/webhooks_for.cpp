@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "policy/webhooks/key_condition.hpp"
 #include "policy/webhooks/merged_condition.hpp"
 #include "policy/webhooks/rule_needs.hpp"
 #include "policy/webhooks/selection.hpp"
@@ -56,6 +57,8 @@ RegisteredWebhooks webhooks_for(const Policy& policy) {
   std::map<std::string, Webhook> validating;
   const std::vector<RuleNeeds> all = needs_of(policy.model());
   for (const RuleNeeds& needs : all) validating.emplace(needs.sent_by.name, needs.sent_by);
+  for (auto& [name, webhook] : validating)
+    if (webhook.may_fail_closed) webhook.conditions.push_back(change_condition());
   for (const Webhook& webhook : webhooks_for_rollouts(policy.model()))
     validating.emplace(webhook.name, webhook);
   if (const auto webhook = webhook_for_releases(policy))

@@ -109,7 +109,8 @@ def test_a_policy_of_ones_own_gets_webhooks_of_its_own(policy):
     webhook, = printed("--policy", policy(PROTECTED))[1]["webhooks"]
     assert webhook["rules"][0]["operations"] == ["CREATE", "UPDATE", "DELETE"]
     assert webhook["objectSelector"] == {"matchLabels": {"tier": "gold"}}
-    condition, = webhook["matchConditions"]
+    condition, on_change = webhook["matchConditions"]
+    assert on_change["name"] == "changes-the-object"
     assert condition["expression"].startswith("['limits.yaml', 'limits.yaml.gz'].exists(")
     for word in ("name", "annotations", "user"):
         assert word not in condition["expression"]
@@ -121,7 +122,9 @@ def test_no_condition_is_about_annotations_or_users_and_only_warnings_depend_on_
             # The objects of a release are checked again, so a client gains nothing by its name.
             words = ["annotations", "request"] + ([] if webhook["name"].startswith(("unlabelled.", "releases.")) else ["name"])
             for condition in webhook.get("matchConditions", []):
-                assert not any(word in condition["expression"] for word in words), condition
+                # To send every change of the annotations gives a client no way around the check.
+                expression = condition["expression"].replace("object.metadata.?annotations != oldObject.metadata.?annotations ||", "")
+                assert not any(word in expression for word in words), condition
 
 
 def write(path, configurations):

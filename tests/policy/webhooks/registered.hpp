@@ -60,6 +60,8 @@ inline bool sends(const Webhook& webhook, const Json& review) {
              });
            if (condition.name == "is-in-the-namespace")
              return fits(condition, request["namespace"]);
+           // tests/e2e/test_unchanged_writes.py shows which updates this leaves out.
+           if (condition.name == change_condition().name) return true;
            const auto keys = keys_of_condition(condition.expression);
            return keys && any([&](const Json& object) { return has_key(object, *keys); });
          });

@@ -61,7 +61,7 @@ TEST(WebhooksFor, RulesWithSeveralKeysAskForAnyOfThem) {
   const auto webhooks = validating_for(with_rules(rule("a", "  keys: [k1, k2]\n  selector: {}\n") +
                                                   rule("b", "  key: k3\n  selector: {}\n")));
   ASSERT_THAT(webhooks, SizeIs(2));
-  ASSERT_THAT(webhooks.front().conditions, SizeIs(1));
+  ASSERT_THAT(webhooks.front().conditions, SizeIs(2));
   EXPECT_EQ(keys_of_condition(webhooks.front().conditions.front().expression),
             data_keys_for({"k1", "k2"}));
 }
@@ -109,7 +109,8 @@ TEST(WebhooksFor, TooManyKeysSendEveryConfigMap) {
   for (int i = 0; i < 1000; ++i) keys += "key-" + std::to_string(i) + ", ";
   const auto webhooks =
       validating_for(with_rules(rule("a", "  keys: [" + keys + "]\n  selector: {}\n")));
-  EXPECT_THAT(webhooks.front().conditions, IsEmpty());
+  ASSERT_THAT(webhooks.front().conditions, SizeIs(1));
+  EXPECT_EQ(webhooks.front().conditions.front().name, change_condition().name);
 }
 
 // The invariant: what a rule would judge is sent.
