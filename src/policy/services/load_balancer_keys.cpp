@@ -13,6 +13,9 @@ constexpr auto load_balancer_prefixes = std::to_array<std::string_view>({
     // AWS, Azure, Alibaba Cloud, DigitalOcean and most other providers share this prefix.
     "service.beta.kubernetes.io/",
     "service.kubernetes.io/ibm-",
+    "service.kubernetes.io/qcloud-",
+    "service.kubernetes.io/tke-",
+    "service.cloud.tencent.com/",
     "cloud.google.com/",
     "networking.gke.io/",
     "oci.oraclecloud.com/",
@@ -22,6 +25,8 @@ constexpr auto load_balancer_prefixes = std::to_array<std::string_view>({
     "metallb.io/",
     "metallb.universe.tf/",
     "lbipam.cilium.io/",
+    "io.cilium/lb-ipam-",
+    "service.cilium.io/",
     "kube-vip.io/",
 });
 
