@@ -182,7 +182,8 @@ OTLP = "distributor.receivers.otlp.protocols"
 UNREACHABLE, UDP = "config/unreachable-receiver", "config/udp-without-tenant"
 JAEGER_UDP = {"distributor.receivers.jaeger.protocols.thrift_compact.endpoint": "0.0.0.0:6831"}
 RECEIVERS = {
-    "a receiver on localhost": Example(UNREACHABLE, {f"{OTLP}.http.endpoint": "localhost:4318"}),
+    "a receiver on localhost": Example(UNREACHABLE, {f"{OTLP}.http.endpoint": "localhost:4318"},
+                                       why_not_outage="Clients may all send to the other receiver, which is open."),
     "a receiver on the cluster IP": Example(UNREACHABLE, {f"{OTLP}.http.endpoint": "tempo:4318"}),
     "an unused receiver on localhost": Example(UNREACHABLE, {"distributor.receivers.zipkin": {}}),
     "only a UDP receiver": Example(UDP, {"distributor.receivers.otlp": None} | JAEGER_UDP, service_ports=(3200, 6831),

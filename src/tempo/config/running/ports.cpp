@@ -100,6 +100,7 @@ class PortCheck {
   void run(const Receivers& receivers) {
     knows_receivers_ = receivers.is_whole;
     no_span_can_arrive_ = no_span_can_arrive(receivers);
+    has_no_open_receiver_ = has_distributor_pods_ && !may_receive_spans(receivers);
     has_only_udp_ = receivers.is_whole && !receivers.reads_kafka &&
                     std::ranges::all_of(receivers.listeners, is_udp);
     // The `tempo` chart enables both Jaeger UDP receivers by default, so they are not the user's
@@ -146,6 +147,18 @@ class PortCheck {
     return receivers.is_whole && !receivers.reads_kafka &&
            std::ranges::all_of(receivers.listeners, is_local) &&
            std::ranges::any_of(reading_.settings().containers, is_lone_distributor);
+  }
+
+  // Returns false if clients certainly reach no receiver. They reach only the ports of a Service
+  // with a cluster IP, but every port under Compose or through a headless Service.
+  [[nodiscard]] bool may_receive_spans(const Receivers& receivers) const {
+    const auto may_be_reached = [&](const Listener& listener) {
+      const Address address = parse_listen_address(listener, reading_.version());
+      if (address.state != Address::State::known) return address.state == Address::State::unknown;
+      return !address.is_loopback() &&
+             (exposed_ports_.contains(address.port) || cluster_ip_names_.contains(""));
+    };
+    return receivers.reads_kafka || std::ranges::any_of(receivers.listeners, may_be_reached);
   }
 
   // Reports receivers without protocols. An empty `jaeger` is accepted if another receiver listens:
@@ -291,7 +304,7 @@ class PortCheck {
                         (is_exposed ? "sent through " + exposed->second : "from other pods") +
                         " are refused",
                     "write endpoint: " + wildcard_endpoint};
-    message.impact = outage_if(is_exposed ? has_distributor_pods_ : no_span_can_arrive_);
+    message.impact = outage_if(is_exposed ? has_no_open_receiver_ : no_span_can_arrive_);
     if (!listener.key) {
       message.hint =
           "add the receiver to 'distributor.receivers', with endpoint: " + wildcard_endpoint;
@@ -436,6 +449,8 @@ class PortCheck {
   bool is_udp_chart_default_ = false;
   bool knows_receivers_ = true;
   bool no_span_can_arrive_ = false;
+  bool has_no_open_receiver_ =
+      false;  // A distributor runs, and clients reach none of its receivers.
   bool has_only_udp_ = false;
   bool has_distributor_pods_ = false;
 };
