@@ -85,8 +85,9 @@ std::vector<std::size_t> find_applicable_tenant_rules(const Review& review,
     if (!has_active_tenant_limits(rule)) continue;
     const bool is_for_this_operation = review.is_covered_by(rule.filter);
     if (!is_for_this_operation) continue;
-    const bool selects_either_object =
-        selects_reviewed_object(rule, review, object) || selects_neighbour(rule, review, object);
+    const bool selects_either_object = (selects_reviewed_object(rule, review, object) &&
+                                        !skips_planned_object(rule, review.holder.planned)) ||
+                                       selects_neighbour(rule, review, object);
     if (std::ranges::count(known_indexes, index) > 0 ||
         (selects_either_object && rule_checks_overrides_file_name(overrides_path, rule)))
       rule_indexes.push_back(index);

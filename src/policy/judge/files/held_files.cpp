@@ -105,6 +105,13 @@ std::vector<std::size_t> find_rules_for_planned_object(const Model& model, TextF
   return full_matches.empty() ? loose_matches : full_matches;
 }
 
+bool skips_planned_object(const TextRule& rule, const kube::PlannedObject& planned) {
+  return std::ranges::any_of(rule.filter.skip_when_label, [&](const LabelGlobs& skipped) {
+    const auto label = planned.labels.find(skipped.key);
+    return label != planned.labels.end() && matches_any(skipped.values, label->second);
+  });
+}
+
 namespace {
 
 // Creates a rule for a file that the policy does not cover, as in an exempt namespace, because

@@ -23,6 +23,9 @@ namespace tempo_admission::policy {
     const Model& model, TextFormat format, const kube::PlannedObject& planned,
     std::string_view namespace_name);
 
+// Returns whether the rule's `skipWhenLabel` excludes the ConfigMap that will be generated.
+[[nodiscard]] bool skips_planned_object(const TextRule& rule, const kube::PlannedObject& planned);
+
 // Returns a copy of the policy's rules (`model.texts`), adapted so that they check a file that is
 // known to be Tempo's. The order is kept. `question.holder` says where the file is:
 // - In a Kubernetes object. If no rule checks the file's key, the rules for that kind of file get
