@@ -325,10 +325,12 @@ class ContainerInstallationFinder {
         (overrides.source != path && std::erase_if(installation.gaps, is_unmounted) > 0);
     if (overrides && !overrides.source.starts_with("Secret/"))
       installation.overrides = text_of(overrides);
-    if (overrides)
-      add_file(overrides, Content::overrides, installation);
-    else if (is_first)
-      installation.gaps.push_back(make_missing_file_gap(container.origin.place, path, overrides));
+    if (overrides) add_file(overrides, Content::overrides, installation);
+    if (overrides || !is_first) return;
+    Gap& gap = installation.gaps.emplace_back(
+        make_missing_file_gap(container.origin.place, path, overrides));
+    if (installation.is_config_secret)
+      gap.reason = "Tempo reads an overrides file that is not among the checked files";
   }
 
   // Finds the container's tempo.yaml. Outside kustomize builds, several definitions of one workload
