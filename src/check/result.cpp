@@ -83,7 +83,7 @@ Summary& Summary::operator+=(const CheckResult& result) {
   suppressed += result.suppressed_count;
   if (has_tempo_verdict(result)) ++tempo_verdicts;
   for (const ReportedFinding& reported : result.findings) {
-    if (policy::is_about_loss(reported.finding.what)) ++losses;
+    if (policy::counts_as_loss(reported.finding.what)) ++losses;
     if (counts_as_outage(result, reported)) outage_codes.insert(reported.finding.what.code);
     const auto& omitted = reported.finding.omitted;
     if (!omitted) {

@@ -107,7 +107,8 @@ std::string variable_fingerprint(const std::string& name, const Environment& env
 }
 
 void add_env_from_variables(const DeclaredVariable& source, const Environment& data,
-                            Environment& environment) {
+                            TempoContainer& container) {
+  Environment& environment = container.environment;
   for (const auto& [key, fingerprint] : data) {
     if (key != any_variable) {
       environment[source.name + key] = fingerprint;
@@ -115,6 +116,9 @@ void add_env_from_variables(const DeclaredVariable& source, const Environment& d
     }
     std::string& wildcard = environment[any_variable];
     wildcard = fingerprint_of(wildcard + source.name + source.fingerprint + fingerprint);
+    container.env_from.push_back({.is_secret = source.object.starts_with("Secret/"),
+                                  .prefix = source.name,
+                                  .fingerprint = source.fingerprint + fingerprint});
   }
 }
 
@@ -154,7 +158,7 @@ void add_variables(std::span<const DeclaredVariable> declared, const ObjectDataL
   for (const DeclaredVariable& variable : declared) {
     const Environment data = variable.object.empty() ? Environment() : lookup_data(variable.object);
     if (variable.is_env_from)
-      add_env_from_variables(variable, data, container.environment);
+      add_env_from_variables(variable, data, container);
     else
       add_env_variable(variable, data, container.environment);
     container.literal_variables.erase(variable.name);

@@ -22,6 +22,7 @@ add_room(policy
     assumptions.cpp
     change/confirmations.cpp
     change/endpoints.cpp
+    change/env_sources.cpp
     change/loss_causes.cpp
     change/loss_messages.cpp
     change/losses.cpp

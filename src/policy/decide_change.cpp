@@ -23,6 +23,7 @@
 #include "policy/parsed_setup.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/policy/disclosure.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/multitenancy.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -150,6 +151,25 @@ bool has_literal_env_values(const Change& change) {
          std::ranges::any_of(change.after.containers, has_literal_values);
 }
 
+// Adds the change of storage that the webhook refuses only because it cannot see that the old
+// storage has no volume. It becomes a warning, so that the user can confirm it before the rollout.
+void announce_refusal_of_first_storage(const Policy& policy, const Change& change,
+                                       RetentionAndStorage& old_state,
+                                       const RetentionAndStorage& new_state,
+                                       std::vector<LossCause>& causes) {
+  if (!old_state.has_no_volume || !change.reaches_webhook ||
+      exempts_namespace(policy, change.namespace_name))
+    return;
+  old_state.has_no_volume = false;  // This is what the webhook assumes.
+  for (LossCause& cause : find_loss_causes(old_state, new_state)) {
+    if (cause.kind != LossCause::Kind::storage || is_move_off_unshared_disks(change.writer, cause))
+      continue;
+    cause.had_no_volume = true;
+    cause.evidence.add(Evidence::advice);
+    causes.push_back(std::move(cause));
+  }
+}
+
 void lower_losses_to_warn_in_exempt_namespace(const Policy& policy, std::string_view namespace_name,
                                               std::vector<Loss>& losses) {
   if (namespace_name.empty() || !exempts_namespace(policy, namespace_name)) return;
@@ -187,7 +207,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   if (before.is_too_large() || after.is_too_large())
     return build_loss_findings(model, context, {cause_for_oversized_files()});
 
-  const RetentionAndStorage old_state = before.retention_and_storage();
+  RetentionAndStorage old_state = before.retention_and_storage();
   RetentionAndStorage new_state = after.retention_and_storage();
   if (change.changes_namespace) mark_storage_as_left_in_old_namespace(new_state);
   std::vector<LossCause> causes =
@@ -198,6 +218,8 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   make_losses_uncertain_if_tempo_rejects_files(change, model, after, causes);
   if (causes.empty() && has_unreported_file_errors(change, before, after))
     causes.push_back(make_loss_cause_for_broken_files());
+  if (!after.is_unreadable())
+    announce_refusal_of_first_storage(policy, change, old_state, new_state, causes);
 
   std::vector<Loss> losses = build_loss_findings(model, context, std::move(causes));
   lower_losses_to_warn_in_exempt_namespace(policy, change.namespace_name, losses);

@@ -74,6 +74,7 @@ inline constexpr std::uint32_t no_tenant = 0xFFFFFFFF;
 enum class Detail : std::uint8_t {
   none,
   advises_removal,         // the hint says to remove the key
+  announces_refusal,       // a warning says that the webhook may refuse the real write
   belongs_in_defaults,     // a limit stands beside `overrides.defaults`
   unread_retention,        // tempo.yaml has the retention only for another module
   depends_on_collector,    // one scrape is by a monitor, and the other by annotations

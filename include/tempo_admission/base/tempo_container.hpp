@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <compare>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -78,6 +79,15 @@ struct Probe {
   friend bool operator==(const Probe&, const Probe&) = default;
 };
 
+// An item of `envFrom` whose object was not read, so that it may set any variable.
+struct EnvSource {
+  bool is_secret = false;
+  std::string prefix;
+  std::string fingerprint;  // This identifies the object.
+
+  friend std::strong_ordering operator<=>(const EnvSource&, const EnvSource&) = default;
+};
+
 struct TempoContainer {
   std::string name;                           // for messages: "Deployment 'tempo'"
   std::vector<std::string> arguments = {};    // the whole command line
@@ -91,6 +101,7 @@ struct TempoContainer {
   // "*" represents the sources that may set any variable, such as `envFrom`. The strings may
   // contain credentials, so only compare them, and never print them.
   std::map<std::string, std::string> environment = {};
+  std::vector<EnvSource> env_from = {};  // These are the sources that "*" stands for.
   // The environment variables that the pod spec sets to a plain literal, with their values.
   std::map<std::string, std::string, std::less<>> literal_variables = {};
   // True if the container runs Grafana's official image of the Tempo version being checked, so that

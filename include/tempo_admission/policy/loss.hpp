@@ -50,6 +50,7 @@ struct Change {
   // The work budget for parsing both setups. If it runs out, the result is change/not-known.
   Effort* effort = nullptr;
   std::string_view release = {};  // The Helm release, or empty if it is not known.
+  bool reaches_webhook = false;   // tempo.yaml will be written to a ConfigMap or a Secret.
 
   // Returns whether a file of either setup comes from a Secret.
   [[nodiscard]] bool has_secret() const {
@@ -100,6 +101,11 @@ struct Loss {
 [[nodiscard]] inline bool is_about_loss(const Diagnostic& problem) {
   return problem.code == code::change_loses_traces.code ||
          problem.code == code::change_not_known.code;
+}
+
+// Returns whether `check` counts the finding as a certain or possible loss.
+[[nodiscard]] inline bool counts_as_loss(const Diagnostic& problem) {
+  return is_about_loss(problem) && problem.detail != Detail::announces_refusal;
 }
 
 }  // namespace tempo_admission::policy

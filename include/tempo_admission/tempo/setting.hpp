@@ -28,6 +28,8 @@ struct Setting {
   bool has_variable = false;     // The value is unknown because it contains a variable.
   bool is_declared = false;      // The pod spec names that variable in `env`.
   bool is_from_literal = false;  // A variable was expanded with a literal from the pod spec.
+  // For a variable, this is the part of `text` that does not depend on the pod's `envFrom`.
+  std::string text_without_env_from = {};
   // The decoded value, or the raw string if it contains a variable; nullopt for Go's zero value.
   std::optional<decltype(FieldValue::value)> value = {};
   std::string_view field = {};  // the path in tempo.yaml; empty for a tenant's entry

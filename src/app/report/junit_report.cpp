@@ -14,7 +14,7 @@ namespace {
 
 bool fails(const ReportedFinding& reported, FailOn fail_on) {
   const bool is_error = reported.finding.what.severity == Severity::error;
-  if (fail_on.has(FailCause::loss) && policy::is_about_loss(reported.finding.what)) return true;
+  if (fail_on.has(FailCause::loss) && policy::counts_as_loss(reported.finding.what)) return true;
   if (fail_on.has(FailCause::outage) && reported.finding.what.is_outage()) return true;
   return fail_on.has(is_error ? FailCause::error : FailCause::warning);
 }

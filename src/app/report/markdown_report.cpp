@@ -94,7 +94,7 @@ class MarkdownWriter : public ReportWriter {
       const Diagnostic& problem = reported.finding.what;
       std::string& rows = problem.is_minor() ? minor_ : lines_;
       if (++findings_ <= max_findings)
-        (policy::is_about_loss(problem) ? losses_ : rows) += line_of(result, reported);
+        (policy::counts_as_loss(problem) ? losses_ : rows) += line_of(result, reported);
     }
   }
 

@@ -108,6 +108,17 @@ bool has_secret(const ResolvedInstallation& resolved) {
   return std::ranges::any_of(resolved.setup.texts, &policy::Text::is_secret);
 }
 
+bool reaches_webhook(const ResolvedInstallation* resolved, TextFormat format) {
+  const TextSource* source = find_config_map_source(resolved, format);
+  return source != nullptr && source->holder.is != policy::Holder::Is::file;
+}
+
+// Returns whether the installation is a values file that no release is known to use, and that the
+// report lists as not judged.
+bool is_unjudged_values_file(const ResolvedInstallation& resolved) {
+  return resolved.installation.tool == discovery::Tool::values && !resolved.setup.gaps.empty();
+}
+
 // Returns the finding with its location in the user's files. `text` is the file of `resolved` that
 // the finding's position refers to. If `text` is null, the finding gets no location.
 ReportedFinding locate_finding(policy::Finding finding, const ResolvedInstallation& resolved,
@@ -188,7 +199,8 @@ class InstallationComparer {
                                 .hides_errors = errors_ == Errors::hidden,
                                 .onboarded = onboarded,
                                 .effort = options_.effort_for_losses,
-                                .release = options_.release};
+                                .release = options_.release,
+                                .reaches_webhook = reaches_webhook(&resolved, TextFormat::config)};
     for (policy::Loss& loss : decide(policy_, change)) {
       if (loss.is_of_new_tenant) {
         notes_.push_back(
@@ -273,8 +285,7 @@ class InstallationComparer {
   // skipped, because they never reach the webhook.
   void record_webhook_refusals(const InstallationPair& pair, TextFormat format,
                                const policy::Decision& update) {
-    const TextSource* source = find_config_map_source(pair.after, format);
-    if (source == nullptr || source->holder.is == policy::Holder::Is::file) return;
+    if (!reaches_webhook(pair.after, format)) return;
     for (const policy::Finding& finding : update.findings)
       if (denies(finding))
         refusals_[{finding.what.code, finding.what.tenant_name}].insert(
@@ -381,6 +392,8 @@ class InstallationComparer {
   void report_trace_loss(policy::Loss loss, const ResolvedInstallation& resolved,
                          const policy::Setup& compared, CheckResult& result) const {
     loss.finding.rule = "check";
+    if (loss.finding.what.code == code::change_not_known.code && is_unjudged_values_file(resolved))
+      loss.finding.evidence.add(policy::Evidence::incomplete);
     loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
     const auto* text =
         loss.text ? &resolved.setup.texts[compared.index_of_text(*loss.text)] : nullptr;

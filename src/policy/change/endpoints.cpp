@@ -33,6 +33,18 @@ bool has_unusable_endpoint(const RetentionAndStorage& state) {
          (text.empty() || text.find('/') < text.size() - 1);
 }
 
+// No store allows a colon in a bucket's name, so such a name is a URL or HOST:PORT by mistake. The
+// exception is TENANT:BUCKET for S3. Source: "RGW Multi-tenancy" in the documentation of Ceph.
+bool has_impossible_bucket(const RetentionAndStorage& state) {
+  if (!is_one_of(state.backend.text, {"s3", "gcs", "azure"})) return false;
+  const Setting& bucket = state.address.front();
+  const auto colon = bucket.text.find(':');
+  if (!bucket.is_known() || colon == std::string::npos) return false;
+  const std::string_view rest = std::string_view(bucket.text).substr(colon + 1);
+  return state.backend.text != "s3" || rest.find_first_of(":/") != rest.npos ||
+         std::ranges::all_of(rest, is_digit);
+}
+
 // Returns the endpoint as HOST or HOST:PORT, without a default port. A Service has several names:
 // in the namespace "ns", both "minio" and "minio.ns.svc" become "minio.ns". If the namespace is not
 // known, "minio" becomes "minio.". Source: "DNS for Services and Pods" in the documentation of

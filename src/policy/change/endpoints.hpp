@@ -17,6 +17,9 @@ namespace tempo_admission::policy {
 // start otherwise.
 [[nodiscard]] bool has_unusable_endpoint(const RetentionAndStorage& state);
 
+// Returns whether the bucket has a name that no store accepts, so that it never held a trace.
+[[nodiscard]] bool has_impossible_bucket(const RetentionAndStorage& state);
+
 // Returns the endpoint in a form that can be compared. If Tempo runs in the namespace "ns", both
 // "minio:9000" and "minio.ns.svc:9000" become "minio.ns:9000". `namespace_name` is empty if Tempo's
 // namespace is not known. Only S3 endpoints are rewritten.

@@ -24,6 +24,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -31,6 +32,7 @@
 #include <utility>
 #include <vector>
 #include "policy/change/endpoints.hpp"
+#include "policy/change/env_sources.hpp"
 #include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/base/container_directory.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -141,6 +143,7 @@ class LossCauseFinder {
       mark_uncertain(causes_[0], "the mount moves too, and both must take effect together");
       causes_[0].evidence.add(Evidence::unverifiable);
     }
+    if (new_secret_) causes_.push_back(*new_secret_);
     if (!before_.multitenancy.is_same(after_.multitenancy))
       causes_.push_back(
           cause_for_changed_setting(Kind::multitenancy, before_.multitenancy, after_.multitenancy));
@@ -157,10 +160,22 @@ class LossCauseFinder {
     return true;
   }
 
+  // Does the same for a setting of the storage, but only notes it if its sole change is a new
+  // Secret in `envFrom`. The comparison then goes on, so that this hides no other change.
+  bool add_cause_if_storage_changed(Kind kind, const Setting& before, const Setting& after) {
+    if (before.is_same(after) || !before.has_variable || !after.has_variable ||
+        before.text_without_env_from != after.text_without_env_from ||
+        !only_adds_or_renames_secrets(before_.env_from, after_.env_from))
+      return add_cause_if_setting_changed(kind, before, after);
+    new_secret_.emplace(cause_for_changed_setting(kind, before, after))
+        .lower_to_warning(Kind::new_secret);
+    return false;
+  }
+
   // Compares the backend, such as S3, and then the address within the backend. If both are
   // unchanged, the object store or volume that serves that address may still change.
   void compare_storage() {
-    if (is_known_to_be_unset(before_.backend)) return;
+    if (is_known_to_be_unset(before_.backend) || has_impossible_bucket(before_)) return;
     // Traces in the container's own file system vanish with their pod anyway.
     if (before_.has_no_volume) return;
     if (add_cause_if_backend_changed() || before_.address.empty() ||
@@ -171,7 +186,7 @@ class LossCauseFinder {
   }
 
   bool add_cause_if_backend_changed() {
-    if (!add_cause_if_setting_changed(Kind::storage, before_.backend, after_.backend)) return false;
+    if (!add_cause_if_storage_changed(Kind::storage, before_.backend, after_.backend)) return false;
     // Removing the backend counts as a possible loss. Otherwise a user could move the storage
     // unnoticed in two writes: remove the backend, and then set another as if it were the first.
     if (is_known_to_be_unset(after_.backend)) {
@@ -189,7 +204,7 @@ class LossCauseFinder {
     for (std::size_t i = 0; i < std::min(before_.address.size(), after_.address.size()); ++i) {
       if (had_no_bucket && is_known_to_be_unset(before_.address[i])) continue;
       if (is_same_local_directory(before_.address[i], after_.address[i])) continue;
-      if (add_cause_if_setting_changed(Kind::storage, before_.address[i], after_.address[i]))
+      if (add_cause_if_storage_changed(Kind::storage, before_.address[i], after_.address[i]))
         return true;
     }
     return false;
@@ -225,7 +240,7 @@ class LossCauseFinder {
       causes_.push_back(
           {.kind = Kind::bundled_store, .before = &before_.backend, .after = &after_.backend});
     } else if (changes_endpoint_host() &&
-               add_cause_if_setting_changed(Kind::endpoint, before_.endpoint, after_.endpoint)) {
+               add_cause_if_storage_changed(Kind::endpoint, before_.endpoint, after_.endpoint)) {
       const bool knows_both_endpoints = causes_.back().is_certain();
       if (knows_both_endpoints)
         mark_uncertain(causes_.back(), "the new endpoint may or may not lead to the same store");
@@ -409,6 +424,7 @@ class LossCauseFinder {
   const RetentionAndStorage& after_;
   std::string_view namespace_name_;
   std::vector<LossCause> causes_;
+  std::optional<LossCause> new_secret_;
 };
 
 // A cause's subject is its kind and the tenants that it affects, such as "the retention of shop".

@@ -31,7 +31,9 @@ struct LossCause {
     bundled_store,     // The MinIO that came with Tempo's chart is removed.
     multitenancy,      // Multitenancy is switched on or off.
     tenant_id,         // A tenant's traces are looked up under another ID.
-    overrides_path     // tempo.yaml points to a different overrides file.
+    overrides_path,    // tempo.yaml points to a different overrides file.
+    new_secret,        // A Secret that may set the storage's variable is added or renamed.
+    unshared_disks     // tempo-distributed leaves the backend "local".
   };
   // The tenants whose retention changes.
   enum class AffectedTenants : std::uint8_t {
@@ -66,6 +68,8 @@ struct LossCause {
   Position block_position = {};      // The position of the tenant's overrides after the change.
   bool lasts_until_restart = false;  // The loss ends once the pods read the new tempo.yaml.
   bool is_of_new_tenant = false;     // The change adds the tenant, so it should have no traces yet.
+  bool had_no_volume = false;        // Nothing is lost, but the webhook cannot know that.
+  bool is_confirmed = false;  // The user intends the loss, so the message states it as a fact.
   // The loss occurs only if Tempo 2 reads the new tempo.yaml, which was written for Tempo 3.
   bool is_only_in_tempo_2 = false;
   // Says which values must be kept out of messages. A value is hidden if the webhook knows it only
@@ -79,6 +83,13 @@ struct LossCause {
   // Identifies the setting and the tenants that a cause is about, so that causes can be matched.
   using Subject = std::tuple<Kind, AffectedTenants, std::string_view>;
   [[nodiscard]] Subject subject() const { return {kind, affects, tenant}; }
+
+  // Turns a change of the storage into a possible loss that never refuses a write.
+  void lower_to_warning(Kind new_kind) {
+    kind = new_kind;
+    missing = "the change is probably harmless";
+    evidence = {Evidence::advice};
+  }
 
   [[nodiscard]] bool is_about_retention() const {
     return kind == Kind::retention || kind == Kind::unseen_overrides ||
@@ -122,6 +133,14 @@ struct LossCause {
 // default.
 [[nodiscard]] std::vector<LossCause> merge_single_and_both_file_causes(
     std::vector<LossCause> alone, const std::vector<LossCause>& together);
+
+// Returns whether the chart tempo-distributed leaves the backend "local". Its components share no
+// disk by default, so no querier has ever read the blocks there.
+[[nodiscard]] inline bool is_move_off_unshared_disks(std::string_view chart,
+                                                     const LossCause& cause) {
+  return chart == "tempo-distributed" && cause.kind == LossCause::Kind::storage &&
+         cause.before->field == "storage.trace.backend" && cause.before->text == "local";
+}
 
 // Returns a possible loss for a setting whose old and new values are both unknown. `unknown` serves
 // as both values, supplies the reason for the uncertainty, and must outlive the cause.

@@ -29,6 +29,7 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::policy {
@@ -137,10 +138,14 @@ std::string format_retention_phrase(const char* preposition, const std::string& 
   return text.empty() ? "" : preposition + text;
 }
 
+// Returns `verb` as the consequence of a change, such as " would fall".
+std::string would(const LossCause& cause, const char* verb) {
+  return std::string(cause.is_confirmed ? " will " : " would ") + verb;
+}
+
 std::string describe_deleted_traces(const LossCause& cause, const std::string& new_retention) {
-  if (new_retention.empty()) return "older traces would be deleted";
-  return cause.after->number == 0 ? "all traces would be deleted"
-                                  : "traces older than " + new_retention + " would be deleted";
+  if (new_retention.empty()) return "older traces";
+  return cause.after->number == 0 ? "all traces" : "traces older than " + new_retention;
 }
 
 std::string retention_loss_message(std::span<const LossCause> causes) {
@@ -159,18 +164,20 @@ std::string retention_loss_message(std::span<const LossCause> causes) {
   const std::string to = format_retention_phrase(" to ", after);
   const std::string tenants = format_printable_tenant_names(causes);
   if (!cause.is_certain())
-    return "the retention of " + tenants + " would change" + (hides_tenant ? "" : from + to);
-  const std::string deleted = "; " + describe_deleted_traces(cause, after);
+    return "the retention of " + tenants + would(cause, "change") + (hides_tenant ? "" : from + to);
+  const std::string deleted =
+      "; " + describe_deleted_traces(cause, after) + would(cause, "be deleted");
   const bool is_single_cause = causes.size() == 1;
   const std::string cut =
-      is_single_cause ? " would cut its retention" : " would cut their retention";
+      would(cause, is_single_cause ? "cut its retention" : "cut their retention");
   if (std::ranges::all_of(causes, &LossCause::may_mention_removed_entry))
     return "removing " + tenants + cut + from +
            format_retention_phrase(" to ", after, "the default") + deleted;
   if (std::ranges::all_of(causes, &LossCause::may_mention_added_entry))
     return (is_single_cause ? "the new entry for " : "the new entries for ") + tenants + cut +
            format_retention_phrase(" from ", before, "the default") + to + deleted;
-  return "the retention of " + tenants + " would fall" + from + to + deleted;
+  return "the retention of " + tenants + (cause.is_confirmed ? " falls" : " would fall") + from +
+         to + deleted;
 }
 
 std::string multitenancy_loss_message(const LossCause& cause) {
@@ -199,6 +206,12 @@ constexpr auto fixed_loss_messages = std::to_array<FixedLossMessage>({
     {.kind = LossCause::Kind::overrides_path,
      .message = "the path of the tenants' overrides would change",
      .hint = "keep the path, or compare both files with tempo-admission tenants --base"},
+    {.kind = LossCause::Kind::new_secret,
+     .message = "the storage comes from a variable, and the Secrets that may set it have changed",
+     .hint = "check that it is still the same storage"},
+    {.kind = LossCause::Kind::unshared_disks,
+     .message = "Tempo leaves the backend 'local', and no longer reads the blocks there",
+     .hint = "if its components share a volume, copy the blocks to the new storage"},
     {.kind = LossCause::Kind::bundled_store,
      .message =
          "the bundled MinIO would be dropped; its volume would be deleted with all stored traces",
@@ -242,8 +255,8 @@ std::string non_retention_loss_message(const LossCause& cause) {
       return multitenancy_loss_message(cause);
     default:
       if (is_certain)
-        return "the storage would move, because " + field +
-               " changes; stored traces would become unreadable";
+        return "the storage" + would(cause, "move, because ") + field + " changes; stored traces" +
+               would(cause, "become unreadable");
       if (field.empty() || cause.before->text == cause.after->text) return "the storage may move";
       return "the storage may move, because " + field + " changes";
   }
@@ -416,11 +429,19 @@ Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view cha
   std::string message = cause.kind == LossCause::Kind::retention
                             ? retention_loss_message(causes)
                             : non_retention_loss_message(cause);
-  if (!is_certain) message.append("; traces may be lost: ").append(cause.missing);
+  if (!is_certain && !cause.evidence.has(Evidence::advice))
+    message.append("; traces may be lost: ").append(cause.missing);
   Diagnostic description =
       diagnostic(is_certain ? code::change_loses_traces : code::change_not_known, Position(),
                  std::move(message), hint_to_keep_traces(cause, chart_or_kind));
   description.from_policy = true;
+  if (cause.had_no_volume) {
+    description.message =
+        "an enforcing webhook will ask you to confirm the new storage, because it cannot see that "
+        "the old one has no volume";
+    description.hint = "no lasting trace is lost, so confirm it when the webhook asks";
+    description.detail = Detail::announces_refusal;
+  }
   return description;
 }
 
@@ -434,7 +455,8 @@ Diagnostic describe_loss_with_redactions(std::span<const LossCause> causes,
   const bool is_retention = cause.kind == LossCause::Kind::retention;
   std::string message =
       is_retention ? retention_loss_message(causes) : non_retention_loss_message(cause);
-  if (!cause.is_certain()) message += "; traces may be lost";
+  if (!cause.is_certain() && !cause.evidence.has(Evidence::advice))
+    message += "; traces may be lost";
   // Only a hint about a retention quotes values, so any other cause gets its general hint.
   Diagnostic description = diagnostic(
       cause.is_certain() ? code::change_loses_traces : code::change_not_known, Position(),

@@ -140,7 +140,7 @@ std::vector<CauseGroup> group_loss_causes(const std::vector<LossCause>& causes, 
                          .first->second;
     if (index == new_index)
       groups.push_back({.confirmed_by = confirmation, .is_uniform = is_uniform});
-    groups[index].causes.push_back(cause);
+    groups[index].causes.emplace_back(cause).is_confirmed = is_confirmed;
   }
   return groups;
 }

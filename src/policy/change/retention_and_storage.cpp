@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include "policy/change/env_sources.hpp"
 #include "tempo_admission/base/container_directory.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -151,6 +152,7 @@ RetentionAndStorage collect_retention_and_storage(tempo::ConfigSources files, co
   }
   state.backend = config.value("storage.trace.backend");
   record_storage_address(config, state);
+  state.env_from = env_sources_of(setup.containers);
   if (state.backend.text == "local") {
     const Setting& path = state.address.front();
     record_local_volume(path, setup, state);

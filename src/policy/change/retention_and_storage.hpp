@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 #include <vector>
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
@@ -25,10 +26,11 @@ using tempo::TenantBlock;
 // retention. A Setting holds a value (as `text` or `number`), or the reason why the value is
 // unknown.
 struct RetentionAndStorage : tempo::Retentions {
-  Setting backend = {};               // This is "s3", "gcs", "azure" or "local".
-  std::vector<Setting> address = {};  // This has the bucket and prefix, or the local path.
-  Setting endpoint = {};              // This is the host of the object store.
-  bool is_plain_http = false;         // The S3 endpoint is used without TLS.
+  Setting backend = {};                  // This is "s3", "gcs", "azure" or "local".
+  std::vector<Setting> address = {};     // This has the bucket and prefix, or the local path.
+  Setting endpoint = {};                 // This is the host of the object store.
+  bool is_plain_http = false;            // The S3 endpoint is used without TLS.
+  std::vector<EnvSource> env_from = {};  // These may set the variables in the settings above.
 
   // The members of this group are for the backend "local".
   bool has_no_volume = false;  // It is certain that no volume holds the path.

@@ -65,11 +65,12 @@ Setting unknown_setting_with_variables(std::string text, Position position, Cont
     if (!values.empty()) break;
   }
   std::string missing = "the value comes from " + describe_first_variable(text);
-  text += values.empty() || !has_references ? values + wildcard_sources : values;
-  return {.text = std::move(text),
+  text += values;
+  return {.text = values.empty() || !has_references ? text + wildcard_sources : text,
           .missing = std::move(missing),
           .has_variable = true,
           .is_declared = !values.empty(),
+          .text_without_env_from = text,
           .position = position};
 }
 

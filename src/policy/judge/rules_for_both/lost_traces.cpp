@@ -85,6 +85,12 @@ LossCause cause_for_removed_config() {
   return cause;
 }
 
+// Returns the name of the chart from a label such as "tempo-distributed-3.3.0".
+std::string_view chart_name_of(const kube::Object& object) {
+  const std::string_view label = object.labels().find(helm_chart_label).value_or("");
+  return label.substr(0, std::max<std::size_t>(label.find_first_of("0123456789"), 1) - 1);
+}
+
 // Finds the ways in which an update loses traces. It must outlive the causes, which point into it.
 class UpdateComparison {
  public:
@@ -111,6 +117,8 @@ class UpdateComparison {
     if (!changes_path && can_neighbour_change_result(causes))
       causes = recompute_causes_with_neighbour(std::move(causes));
     for (LossCause& cause : causes) {
+      if (is_move_off_unshared_disks(chart_name_of(review_.request.old_object), cause))
+        cause.lower_to_warning(LossCause::Kind::unshared_disks);
       cause.hidden = loss_details_to_redact(cause);
       if (needs_unread_neighbour(cause)) cause.evidence.add(Evidence::unread_neighbour);
       if (is_harmless_undo(cause)) cause.evidence.add(Evidence::undo);
@@ -251,12 +259,17 @@ class UpdateComparison {
     if (!depends_on_neighbour) return true;
     // If the other ConfigMap is never read, no loss that needs both files is refused. To refuse the
     // undo would protect nothing, and would break every rollback.
-    if (!review_.fetched.may_read_config_maps || is_unlabelled_) return true;
-    // The undo restores the old retention only if Tempo's other ConfigMap has not shortened it
-    // since.
-    return review_.history->is_retention_kept_by_neighbour() &&
-           files_.is_same_installation(
-               (with_neighbour_ ? *with_neighbour_ : object_alone_).after.overrides_path);
+    if (!review_.fetched.may_read_config_maps || is_unlabelled_ || review_.neighbour == nullptr)
+      return true;
+    return may_undo_beside_neighbour();
+  }
+
+  // An undo restores the old retention only if Tempo's other ConfigMap has not shortened it since.
+  // If the path shows that Tempo reads other overrides than the neighbour's, those are never read.
+  [[nodiscard]] bool may_undo_beside_neighbour() const {
+    const Setting& path = (with_neighbour_ ? *with_neighbour_ : object_alone_).after.overrides_path;
+    if (files_.is_same_installation(path)) return review_.history->is_retention_kept_by_neighbour();
+    return path.is_known() || path.has_variable;
   }
 
   // Running pods reload the overrides at once, but read tempo.yaml only at startup. If an update
@@ -400,12 +413,6 @@ void drop_uncertain_losses_of_other_teams_tenants(
              is_foreign_entry(*evaluation, cause.edited_tenant);
     });
   }
-}
-
-// Returns the name of the chart from a label such as "tempo-distributed-3.3.0".
-std::string_view chart_name_of(const kube::Object& object) {
-  const std::string_view label = object.labels().find(helm_chart_label).value_or("");
-  return label.substr(0, std::max<std::size_t>(label.find_first_of("0123456789"), 1) - 1);
 }
 
 // Returns a digest of the stored and the new files. It includes the stored object's random UID, so
