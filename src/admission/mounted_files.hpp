@@ -96,6 +96,9 @@ struct MountedVerdict {
   std::vector<policy::Setup> setups = {};
 
   [[nodiscard]] bool has_read_tempo_yaml() const { return !tempo_config_map_name.empty(); }
+  [[nodiscard]] bool has_tempo_yaml_in_secret() const {
+    return !has_read_tempo_yaml() && !secrets.empty();
+  }
   [[nodiscard]] bool runs_tempo() const { return !setups.empty(); }
   [[nodiscard]] bool tempo_would_load_all_files() const {
     return fatal_findings.empty() && unread_config_maps.empty() && secrets.empty();

@@ -50,12 +50,12 @@ void report_file_no_longer_checked(Rollout& rollout, std::string_view role,
               {policy::Evidence::workload});
 }
 
-// A new Secret has no stored version, and the webhook may not read it. So no review compares its
-// tempo.yaml with the one in the ConfigMap that the workload has mounted until now.
-void warn_of_move_into_secret(Rollout& rollout) {
+// The webhook may not read a Secret, and a new object has no stored version. So no review compares
+// the two files if tempo.yaml moves "into" or "out of" a Secret.
+void warn_of_uncompared_move(Rollout& rollout, const std::string& direction) {
   if (auto loss = policy::make_possible_loss_finding(
           rollout.policy, rollout.request.namespace_name, rollout.question.now,
-          "tempo.yaml moves into a Secret, and was not compared with the old file",
+          "tempo.yaml moves " + direction + " a Secret, and was not compared with the old file",
           "make sure that it has the same retention and storage"))
     rollout.add(pod_template_field, std::move(loss->finding), loss->handling);
 }
@@ -66,9 +66,11 @@ void warn_of_move_into_secret(Rollout& rollout) {
 void check_mounted_secrets(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
                            const MountedVerdict& new_verdict) {
   const bool holds_overrides = new_verdict.has_read_tempo_yaml();
+  if (old_verdict.has_tempo_yaml_in_secret() && new_verdict.has_read_tempo_yaml())
+    warn_of_uncompared_move(rollout, "out of");
   if (new_verdict.secrets.empty()) return;
   if (!holds_overrides && policy::checks_secrets(rollout.policy)) {
-    if (old_verdict.has_read_tempo_yaml()) warn_of_move_into_secret(rollout);
+    if (old_verdict.has_read_tempo_yaml()) warn_of_uncompared_move(rollout, "into");
     return;
   }
   const std::string_view role = holds_overrides ? "overrides" : "tempo.yaml";

@@ -77,7 +77,7 @@ void warn_if_v2_compactor_ignores_retention(Rollout& rollout, const MountedVerdi
 
 policy::UnreadFile explain_unread_config(const MountedVerdict& verdict) {
   if (verdict.has_read_tempo_yaml()) return policy::UnreadFile::none;
-  if (!verdict.secrets.empty()) return policy::UnreadFile::in_secret;
+  if (verdict.has_tempo_yaml_in_secret()) return policy::UnreadFile::in_secret;
   const bool has_failed_read =
       verdict.unread_config_maps.size() >
       verdict.absent_config_maps.size() + verdict.oversized_config_maps.size();
@@ -98,7 +98,8 @@ void report_workload_trace_losses(Rollout& rollout, const MountedVerdict& old_ve
         .before = before.empty() ? nullptr : &before[std::min(i, before.size() - 1)],
         .after = after[i],
         .pod_settings = serialize_pod_settings(workload),
-        .old_config = explain_unread_config(old_verdict)};
+        .old_config = explain_unread_config(old_verdict),
+        .new_config = explain_unread_config(new_verdict)};
     for (policy::Loss& loss : find_workload_losses(rollout.policy, rollout.question, change, work))
       rollout.add(pod_template_field, std::move(loss.finding), loss.handling);
   }

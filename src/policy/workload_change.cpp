@@ -221,20 +221,37 @@ ParsedSetup parse_mounted_setup(const Model& model, const Setup& setup, SharedWo
   return ParsedSetup(model, setup, ParsedSetup::Stage::running, work);
 }
 
+// If tempo.yaml moves into or out of a Secret, returns the setup with the Secret as it would be
+// with the other setup's files. A comparison then shows only what flags, variables and volumes do.
+std::optional<Setup> with_files_of(const Setup& other, const Setup& setup, UnreadFile unread) {
+  if (unread != UnreadFile::in_secret || other.text(TextFormat::config) == nullptr)
+    return std::nullopt;
+  Setup assumed = other;
+  assumed.targets = setup.targets;
+  assumed.containers = setup.containers;
+  return assumed;
+}
+
 // Returns the losses, or nullopt if the files are too large.
 std::optional<std::vector<Loss>> compare_workloads(const Model& model, const ChangeContext& context,
                                                    const WorkloadChange& change, SharedWork work) {
-  const ParsedSetup after = parse_mounted_setup(model, change.after, work);
+  const auto assumed_after = change.before != nullptr
+                                 ? with_files_of(*change.before, change.after, change.new_config)
+                                 : std::nullopt;
+  const ParsedSetup after =
+      parse_mounted_setup(model, assumed_after ? *assumed_after : change.after, work);
   if (after.is_too_large()) return std::nullopt;
   std::vector<Loss> losses;
   if (change.before != nullptr) {
-    const ParsedSetup before = parse_mounted_setup(model, *change.before, work);
+    const auto assumed_before = with_files_of(change.after, *change.before, change.old_config);
+    const ParsedSetup before =
+        parse_mounted_setup(model, assumed_before ? *assumed_before : *change.before, work);
     if (before.is_too_large()) return std::nullopt;
     losses = find_losses_from_update(model, context, before, after);
     report_lost_rate_limit(model, context, before, after, losses);
   }
   // Only Tempo 2 has both a compactor and a backend worker, whose retentions can be mixed up.
-  if (change.after.version->version < tempo::Version::v3_0)
+  if (change.after.version->version < tempo::Version::v3_0 && !assumed_after)
     report_ignored_retention_setting(model, context, after, losses);
   return losses;
 }

@@ -24,6 +24,7 @@ struct WorkloadChange {
   // identifies the change, so that a user can confirm exactly this change in the policy.
   std::string pod_settings = {};
   UnreadFile old_config = UnreadFile::none;  // Says why `before` lacks its tempo.yaml.
+  UnreadFile new_config = UnreadFile::none;  // Says the same of `after`.
 };
 
 // Returns a finding for each loss that the change may cause. The findings never quote a mounted
