@@ -101,8 +101,8 @@ void report_if_checksum_is_for_unstored_config(Rollout& rollout, const kube::Obj
   if (!is_one_of(change.before, stored_checksums)) return;
   rollout.add(pod_template_field,
               diagnostic(code::manifest_config_not_stored, Position(),
-                         "ConfigMap " + in_quotes(config_map.name()) +
-                             " was not updated, so fix its error first"),
+                         "waits for ConfigMap " + in_quotes(config_map.name()) +
+                             ", whose update was refused or is not applied yet"),
               {policy::Evidence::awaits_config_map});
 }
 

@@ -10,6 +10,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -260,8 +261,8 @@ void report_unread_config_maps(Rollout& rollout, const Change& change,
                                const MountedVerdict& new_verdict) {
   for (const auto& [name, reason] : new_verdict.unread_config_maps) {
     const std::string subject = "ConfigMap " + in_quotes(name);
-    const bool is_error = new_verdict.absent_config_maps.contains(name) &&
-                          is_absent_config_map_an_error(rollout, change, old_verdict);
+    const bool is_absent = new_verdict.absent_config_maps.contains(name);
+    const bool is_error = is_absent && is_absent_config_map_an_error(rollout, change, old_verdict);
     if (is_error && !rollout.request.dry_run) {
       rollout.add(
           pod_template_field,
@@ -271,9 +272,12 @@ void report_unread_config_maps(Rollout& rollout, const Change& change,
       continue;
     }
     Diagnostic problem = diagnostic(code::configmap_not_read, Position(),
-                                    subject + " was not checked, because " + reason);
-    if (is_error && rollout.rule.mode == policy::Mode::enforce)
+                                    is_absent ? "the pods cannot start until " + subject + " exists"
+                                              : subject + " was not checked, because " + reason);
+    if (is_error && rollout.rule.mode == policy::Mode::enforce) {
       problem.hint = "the real write may be refused, unless the ConfigMap is stored first";
+      problem.detail = Detail::announces_refusal;
+    }
     rollout.add(pod_template_field, std::move(problem), {Evidence::advice});
   }
 }
@@ -416,9 +420,13 @@ bool is_refusal_awaiting_config_map(const policy::Finding& finding) {
   return finding.evidence.has(Evidence::awaits_config_map) && denies(finding);
 }
 
-int importance_of(const policy::Finding& finding) {
-  if (finding.what.code == code::change_loses_traces.code) return 2;
-  return finding.what.code == code::manifest_would_not_start.code ? 1 : 0;
+// Whatever predicts a refusal of the real write is more important than any other warning.
+auto importance_of(const policy::Finding& finding) {
+  const Diagnostic& what = finding.what;
+  return std::tuple(denies(finding), finding.excuse == policy::Excuse::dry_run,
+                    what.detail == Detail::announces_refusal,
+                    what.code == code::change_loses_traces.code,
+                    what.code == code::manifest_would_not_start.code);
 }
 
 void check_container_command(Rollout& rollout, const Workload& workload) {

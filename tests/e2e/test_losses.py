@@ -66,7 +66,7 @@ def test_the_printed_suppression_lets_this_loss_pass_and_no_other(installation, 
     assert CODE in update_elsewhere("120h").message
     answer = update("120h")
     assert answer.ok, answer.message
-    assert ["confirmed: " in warning for warning in answer.warnings if CODE in warning] == [True], answer.warnings
+    assert ["As confirmed, " in warning for warning in answer.warnings if CODE in warning] == [True], answer.warnings
 
 
 def test_an_upgrade_that_drops_the_retention_is_refused_until_the_hint_is_followed(cluster, installation):

@@ -30,7 +30,7 @@ class Written:
 
     @property
     def says_to_restart(self):
-        return any("restart them" in warning for warning in self.warnings)
+        return any("do not restart by themselves" in warning for warning in self.warnings)
 
 
 def edited(one, old, new):

@@ -14,10 +14,10 @@ a creation:
 a creation before its files:
   dry run:
     warnings:
-    - 'pier-compactor: ConfigMap ''pier-config'' was not checked, because it does not exist. [configmap/not-read]'
+    - 'pier-compactor: The pods cannot start until ConfigMap ''pier-config'' exists. [configmap/not-read]'
   write:
     warnings:
-    - 'pier-compactor: ConfigMap ''pier-config'' was not checked, because it does not exist. [configmap/not-read]'
+    - 'pier-compactor: The pods cannot start until ConfigMap ''pier-config'' exists. [configmap/not-read]'
 a creation on a typo:
   dry run:
     warnings:
@@ -33,16 +33,13 @@ a file in a Secret:
   write:
     warnings:
     - 'pier-compactor: tempo.yaml moves into a Secret, and was not compared with the old file. Make sure that it has the same retention and storage. [change/not-known]'
-    - 'pier-compactor: The retention of some tenants would change. Traces may be lost. To keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it). [change/not-known]'
-    - 'pier-compactor: The retention of tenants without overrides would change. Traces may be lost. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). [change/not-known]'
-    - 'pier-compactor: The tenants'' overrides may change. Traces may be lost. Check that no tenant gets a shorter retention. [change/not-known]'
 a longer retention in a variable:
   dry run: {}
   write: {}
 a missing ConfigMap:
   dry run:
     warnings:
-    - 'pier-compactor: ConfigMap ''absent'' was not checked, because it does not exist. The real write may be refused, unless the ConfigMap is stored first. [configmap/not-read]'
+    - 'pier-compactor: The pods cannot start until ConfigMap ''absent'' exists. The real write may be refused, unless the ConfigMap is stored first. [configmap/not-read]'
   write:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
@@ -122,7 +119,7 @@ a typo beside missing tenants:
     - 'pier-compactor: Tempo 2.10.7 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field [manifest/would-not-start]'
   write:
     warnings:
-    - 'pier-compactor: ConfigMap ''pier-runtime'' was not checked, because it does not exist. [configmap/not-read]'
+    - 'pier-compactor: The pods cannot start until ConfigMap ''pier-runtime'' exists. [configmap/not-read]'
     - 'pier-compactor: Tempo 2.10.7 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field [manifest/would-not-start]'
 a variable from a Secret:
   dry run:

@@ -74,6 +74,8 @@ class WarningText {
       if (auto text = fitting(statement, ' ' + (before_reason + std::string(reasons.front()))))
         return *text;
     if (auto text = fitting(statement)) return *text;
+    if (Statement brief = statement; mentions(brief.advice, std::exchange(brief.path, {})))
+      if (auto text = fitting(brief)) return *text;
     statement.advice.clear();
     std::string shortest;
     for (const std::string_view message : shorter_messages(finding_.what)) {
@@ -345,7 +347,8 @@ std::vector<std::string> confirmed_losses(const Decision& decision, std::string_
     Finding loss = one.finding;
     loss.what.severity = Severity::warning;
     loss.what.hint.clear();
-    warnings.push_back(WarningText(loss, object_name, " has a loss that was confirmed").text());
+    loss.what.message.insert(0, "as confirmed, ");
+    warnings.push_back(WarningText(loss, object_name).text());
   }
   return warnings;
 }

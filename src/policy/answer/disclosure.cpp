@@ -54,6 +54,10 @@ bool redact_quoted_urls(Diagnostic& diagnostic) {
 Finding hidden_for_secret(const Finding& finding) {
   Finding hidden = with_only_meaning(finding);
   hidden.what.path = tempo::without_unknown_names(finding.what.path);
+  if (const auto& limit = finding.broken_limit) {
+    hidden.what.message = "a value breaks a limit of the policy: " + limit->demand;
+    add_reason(hidden.what, limit->reason);
+  }
   if (!finding.what.edits.empty() || !finding.what.no_edits_because.empty())
     hidden.what.no_edits_because = "a Secret is never edited";
   return hidden;

@@ -24,6 +24,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -126,6 +127,17 @@ std::string advise_revoking_token_despite_errors(const Model& model, const Quest
          "old errors, and a rotation does not.";
 }
 
+// A restored ConfigMap is new, so it is refused for the violations that the stored one was allowed
+// to keep.
+bool may_be_restore(const Question& question, const Decision& decision) {
+  return question.request.operation == kube::Operation::create &&
+         question.request.is_core("ConfigMap") && !is_preflight_copy_review(decision) &&
+         std::ranges::all_of(decision.findings, [](const Finding& finding) {
+           return !denies(finding) || catalog_row(finding.what).breaks_a_limit ||
+                  finding.broken_limit;
+         });
+}
+
 }  // namespace
 
 bool changes_tempo_yaml(const Model& model, const Question& question, const Decision& decision) {
@@ -161,6 +173,10 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
   const Model& model = policy.model();
   std::string note = describe_ignored_confirmations(model, decision);
   if (const auto advice = rollback_advice(question.request)) note += "\n  " + *advice;
+  if (may_be_restore(question, decision))
+    note +=
+        "\n  If this is a restore, see \"Restoring a backup\" in docs/emergencies.md of "
+        "tempo-admission.";
   // Above this note, the denial prints each error together with the suppression that confirms it.
   const auto shows_policy_entry = [](const Finding& finding) {
     return denies(finding) && !finding.loss.confirmation.empty();
@@ -202,15 +218,16 @@ std::optional<std::string> restart_advice(const Policy& policy, const Question& 
                                           const Decision& decision) {
   if (!changes_tempo_yaml(policy.model(), question, decision)) return std::nullopt;
   const kube::AdmissionRequest& request = question.request;
-  std::string advice = "Pods that do not roll now keep the old tempo.yaml, so restart them";
+  const std::string advice = "If the pods do not restart by themselves, ";
   const std::string release_selector = format_release_selector(request);
   const std::string_view name = request.object.labels().find(name_label).value_or("");
-  if (release_selector.empty() || !kube::is_dns_subdomain(name)) return advice;
+  if (release_selector.empty() || !kube::is_dns_subdomain(name))
+    return advice + "restart them, because they keep the old tempo.yaml";
   const std::string selector = release_selector + ',' + std::string(name_label) + '=' +
                                std::string(name) +
                                ",app.kubernetes.io/component notin (gateway,memcached)";
   const ShellCommand kubectl{"kubectl", "-n", request.namespace_name};
-  return advice + ": " +
+  return advice + "run: " +
          kubectl.with({"rollout", "restart", "deployment,statefulset", "-l", selector}).text();
 }
 

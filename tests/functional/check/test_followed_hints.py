@@ -29,7 +29,7 @@ def followed(hint, tree):
     def with_value(holder, names):
         return holder | {names[0]: with_value(holder.get(names[0], {}), names[1:]) if names[1:] else yaml.safe_load(value)}
 
-    path, value = re.search(r"set '(.*?)' to ([\w.:]+)", hint).groups()
+    path, value = re.search(r"(?:set|lower) '(.*?)' to ([\w.:]+)", hint).groups()
     return with_value(tree, path.split("."))
 
 

@@ -51,7 +51,7 @@ def start(cluster, request):
 
 def test_the_workload_waits_for_its_file_and_rolls_with_the_retry(cluster, start):
     config, compactor = apply(cluster, replace(start, retention=2))
-    assert compactor.refusal == f"ConfigMap 'pier-config' was not updated, so fix its error first. {HELD}"
+    assert compactor.refusal == f"Waits for ConfigMap 'pier-config', whose update was refused or is not applied yet. {HELD}"
     assert not compactor.warnings
     cluster.confirm(config.confirmations)
     assert is_quiet(apply(cluster, replace(start, retention=2))[1])
@@ -137,7 +137,7 @@ def test_without_proof_the_confirmed_write_says_what_it_loses_and_to_restart(clu
     assert is_quiet(compactor) and config.refusal.endswith("restart each pod of Tempo that has not restarted by itself.")
     cluster.confirm(config.confirmations)
     loss, restart = apply(cluster, replace(START, retention=2))[0].warnings
-    assert "confirmed: " in loss and "30d to 2d" in loss
+    assert "As confirmed, " in loss and "30d to 2d" in loss
     selector = "app.kubernetes.io/instance=pier,app.kubernetes.io/name=tempo,"
     assert f"kubectl -n tempo rollout restart deployment,statefulset -l '{selector}" in restart
 

@@ -16,7 +16,7 @@ def test_a_refusal_names_the_policy_and_its_reason_once(tmp_path):
     done = run("review", "--phase=validate", "--policy", policy.file, "-", stdin=review(tenants({"mail": 9, "maps": 12}, IN_MAPS)))
     refusal = json.loads(done.stdout)["response"]["status"]["message"]
     assert [refusal.count(words) for words in ("north desk", "is 12MB, but the policy", "ended on 2020-01-31")] == [1] * 3
-    assert "in this namespace" in refusal and len(refusal.splitlines()) == 4
+    assert "in this namespace" in refusal and len(refusal.splitlines()) == 5
 
 
 @pytest.mark.parametrize("is_copy", [False, True])

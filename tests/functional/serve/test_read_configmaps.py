@@ -95,7 +95,7 @@ def test_a_name_that_no_object_can_have_is_not_sent(reading, api, name):
 
 
 @pytest.mark.parametrize(("fault", "result", "why"), [
-    (status(404, {"reason": "NotFound"}), "absent", "does not exist"),
+    (status(404, {"reason": "NotFound"}), "absent", "cannot start until"),
     (status(404, b"a proxy's marker"), "failed", "request to the API server failed"),
     (status(403, {"message": "marker"}), "forbidden", "no permission"),
     (status(500, {"message": "marker"}), "failed", "request to the API server failed"),

@@ -315,10 +315,12 @@ class HtmlWriter : public ReportWriter {
     outages.add(merged_report_);
     std::ranges::move(outages.lines(), std::back_inserter(verdict.reasons));
     const bool is_broken = !verdict.reasons.empty() || summary_.errors > 0;
+    if (summary_.losses > 0)
+      verdict.reasons.insert(verdict.reasons.begin(), "This change may lose stored traces.");
     if (summary_.denied > 0)
       verdict.reasons.push_back("An enforcing webhook would refuse " +
                                 std::to_string(summary_.denied) + " of " +
-                                std::to_string(summary_.selected) + " checked.");
+                                counted(summary_.selected, "checked object") + '.');
     if (summary_.not_judged > 0 || summary_.selected == 0) {
       verdict.answer = Verdict::Answer::unknown;
       verdict.reasons.emplace_back(summary_.not_judged > 0

@@ -52,13 +52,12 @@ void check_metrics_window(const ConfigReading& reading) {
   const auto kept = reading.duration(timeout);
   if (!asked || !kept) return;
   if (*asked < tolerance || *asked - tolerance < *kept) return;
-  reading.warn(
-      code::config_metrics_window, {after, timeout},
-      Message{"metrics queries fail: they ask " + keepers + " for the last " +
-                  duration_text(*asked) + ", but " + keepers + " keep only " + duration_text(*kept),
-              "set " + in_quotes(timeout) + " to " + duration_text(*asked) + " or more, or " +
-                  in_quotes(after) + " to " + duration_text(*kept) + " or less"}
-          .about({timeout, after}));
+  reading.warn(code::config_metrics_window, {after, timeout},
+               Message{"metrics queries fail: they need the last " + duration_text(*asked) +
+                           ", but " + keepers + " keep only " + duration_text(*kept),
+                       "lower " + in_quotes(after) + " to " + duration_text(*kept) + ", or raise " +
+                           in_quotes(timeout) + " to " + duration_text(*asked)}
+                   .about({after, timeout}));
 }
 
 void check_not_zero(const ConfigReading& reading, std::string_view path) {
