@@ -25,10 +25,14 @@ class Install:
     defaults: dict = field(default_factory=dict)
     flags: tuple = ()
     env: tuple = ()
+    env_from: tuple = ()
     path: str = ""
     mount: dict | None = None
     volume: dict = field(default_factory=lambda: {"persistentVolumeClaim": {"claimName": "blocks"}})
     endpoint: str = "store.example.org"
+    bucket: str = "spans"
+    overrides_path: str = "/runtime-config/overrides.yaml"
+    chart: str = "tempo-distributed"
     has_minio: bool = False
     has_generator: bool = True
     is_multitenant: bool = True
@@ -39,7 +43,7 @@ class Install:
     def metadata(self, name):
         version, chart = {2: ("2.10.8", "2.26.2"), 3: ("3.0.3", "3.3.0")}[self.major]
         labels = {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/instance": "pier", "app.kubernetes.io/version": version,
-                  "helm.sh/chart": f"tempo-distributed-{chart}"}
+                  "helm.sh/chart": f"{self.chart}-{chart}"}
         return {"name": f"pier-tempo-{name}", "labels": labels if self.is_labelled else {}}
 
     def runtime(self):
@@ -47,11 +51,11 @@ class Install:
                 "data": {"overrides.yaml": fast_yaml.dump({"overrides": self.tenants})}}
 
     def config(self):
-        bucket = {"backend": "s3", "s3": {"bucket": "spans", "endpoint": self.endpoint}}
+        bucket = {"backend": "s3", "s3": {"bucket": self.bucket, "endpoint": self.endpoint}}
         tree = {"multitenancy_enabled": self.is_multitenant,
                 "distributor": {"receivers": {"otlp": {"protocols": {"grpc": {"endpoint": "0.0.0.0:4317"}}}}},
                 "storage": {"trace": {"backend": "local", "local": {"path": self.path}} if self.path else bucket},
-                "overrides": {"per_tenant_override_config": "/runtime-config/overrides.yaml", "defaults": self.defaults}}
+                "overrides": {"per_tenant_override_config": self.overrides_path, "defaults": self.defaults}}
         if self.retention:
             tree["compactor" if self.major == 2 else "backend_worker"] = {"compaction": {"block_retention": self.retention}}
         if self.has_generator and "processors" in str((self.defaults, self.tenants)):
@@ -65,11 +69,14 @@ class Install:
         config = {"secret": {"secretName": "pier-tempo-config"}} if self.is_in_secret else {"configMap": {"name": "pier-tempo-config"}}
         volumes = [{"name": "conf", **config}, {"name": "runtime-config", "configMap": {"name": "pier-tempo-runtime"}}]
         mounts = [{"name": volume["name"], "mountPath": f"/{volume['name']}"} for volume in volumes]
+        mounts[1]["mountPath"] = self.overrides_path.rpartition("/")[0]
         if self.mount:
             volumes.append({"name": "data", **self.volume})
             mounts.append({"name": "data", **self.mount})
         container = {"name": "tempo", "image": f"grafana/tempo:{ {2: '2.10.8', 3: '3.0.3'}[self.major]}", "env": list(self.env),
                      "args": ["-config.file=/conf/tempo.yaml", "-config.expand-env=true", *self.flags], "volumeMounts": mounts}
+        if self.env_from:
+            container["envFrom"] = list(self.env_from)
         pod = {"securityContext": {"fsGroup": 10001}, "containers": [container], "volumes": volumes}
         spec = {"selector": {"matchLabels": {"app": "pier"}}, "template": {"metadata": {"labels": {"app": "pier"}}, "spec": pod}}
         return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata, "spec": spec}
