@@ -449,8 +449,7 @@ class PortCheck {
   bool is_udp_chart_default_ = false;
   bool knows_receivers_ = true;
   bool no_span_can_arrive_ = false;
-  bool has_no_open_receiver_ =
-      false;  // A distributor runs, and clients reach none of its receivers.
+  bool has_no_open_receiver_ = false;  // A distributor runs, and clients reach no receiver.
   bool has_only_udp_ = false;
   bool has_distributor_pods_ = false;
 };
