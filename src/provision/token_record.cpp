@@ -80,6 +80,11 @@ std::optional<Step> plan_token_record_update(const Secret& secret, const AdminSt
   const TokenRecord stored = read_token_record(secret);
   TokenRecord record = stored;
   for (const auto& [name, token_secret] : state.secrets) {
+    // No readable Secret refers to a token that was issued for an earlier namespace.
+    const std::string prefix = token_prefix(name, state.owner);
+    for (auto token = state.tokens.lower_bound(prefix);
+         token != state.tokens.end() && token->first.starts_with(prefix); ++token)
+      if (is_issued_name_with_prefix(prefix, token->first)) record.emplace(token->first, name);
     if (!token_secret) continue;
     for (const std::string& issued_name :
          {token_secret->stored_token, token_secret->pending_token, token_secret->abandoned_token})

@@ -41,8 +41,9 @@ struct RemovedTokens {
                                                 const ValuelessKeys& keys, const AdminState& state,
                                                 std::chrono::sys_seconds now);
 
-// Plans the write that adds the tokens which the declared Secrets refer to, and drops those that
-// have ended. Returns nullopt if the record in `secret` needs no change.
+// Plans the write that adds the tokens which the declared Secrets refer to or whose names show that
+// they were issued for a declared token, and drops those that have ended. Returns nullopt if the
+// record in `secret` needs no change.
 [[nodiscard]] std::optional<Step> plan_token_record_update(const Secret& secret,
                                                            const AdminState& state,
                                                            std::chrono::sys_seconds now);
