@@ -267,8 +267,12 @@ class AdminPlanner {
     });
     const auto& secret = state_.secrets.at(name);
     if (!grant.end_reason.empty()) {
-      for (const std::string& issued_name : active_tokens)
+      for (const std::string& issued_name : active_tokens) {
         plan_deactivation(issued_name, grant.end_reason);
+        plan_.steps.back().only_prevents_return =
+            !grant.paused_policy.empty() &&
+            string_member(state_.tokens.at(issued_name), "access_policy") == grant.paused_policy;
+      }
       // An unreadable Secret may refer to an active token that the admin API's list omits. That
       // token could not be deactivated, so the problem is reported.
       if (!secret && secret.error().retry != Retry::never)

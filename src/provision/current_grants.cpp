@@ -53,9 +53,6 @@ Grants current_grants_minus_revoked(const Logins& logins, const tempo::DeclaredO
                                     Grants grants) {
   for (auto& [token, current] : current_grants_from_logins(logins)) {
     drop_inactive_tenants(current, raw_objects);
-    const std::string& policy = find_declared_or_default(raw_objects.tokens, token).access_policy;
-    if (!find_declared_or_default(raw_objects.access_policies, policy).is_active)
-      current.tenants.clear();
     grants[token] = limit_to_current_access(std::move(current), grants[token]);
     grants[token].declared_generation = 0;
   }

@@ -151,8 +151,6 @@ class GatewayPlanner {
     if (found == grants_.end()) return add_revoke_action(token, "not declared");
     const Grant& grant = found->second;
     if (!grant.end_reason.empty()) return add_revoke_action(token, grant.end_reason);
-    if (grant.tenants.empty())
-      return add_revoke_action(token, "its access policy or tenant is inactive");
     // Only the newest user name counts, because older ones list tenants that the token has lost.
     if (!shares_a_tenant(login.users.back(), grant))
       return add_revoke_action(token, "none of its tenants is left");

@@ -44,9 +44,15 @@ Grants resolve_grants(const DeclaredObjects& declared, const std::string& own_na
     grant.generation = grant.declared_generation = token.generation;
     if (parse_rfc3339(token.old_value_until)) grant.old_value_until = token.old_value_until;
     grant.has_overlap_ended = parse_rfc3339(token.old_value_until).value_or(never) <= now;
-    if (tempo::expiry_at(now, token.expiration) == tempo::Expiry::passed)
+    if (!token.is_active) {
+      grant.end_reason = "inactive";
+    } else if (tempo::expiry_at(now, token.expiration) == tempo::Expiry::passed) {
       grant.end_reason = "expired";
-    if (!token.is_active) grant.end_reason = "inactive";
+    } else if (!policy.is_active || (!policy.realms.empty() && grant.tenants.empty())) {
+      // An undeclared access policy or tenant counts as active, so a misspelt name ends nothing.
+      grant.end_reason = "its access policy or tenant is inactive";
+      grant.paused_policy = token.access_policy;
+    }
   }
   return grants;
 }

@@ -19,7 +19,10 @@ struct Grant {
   std::string secret_name;
   std::set<std::string> tenants;  // Only active tenants. Empty if the access policy is inactive.
   std::set<std::string> scopes;
-  std::string end_reason;  // Why the token has ended: "inactive" or "expired". Otherwise empty.
+  std::string end_reason;  // Why the token has ended, such as "expired". Otherwise empty.
+  // The token's access policy, if the token has ended only because that policy is inactive or all
+  // of its tenants are. Otherwise empty.
+  std::string paused_policy;
   int generation = 1;
   // Until when (RFC 3339) the old password stays valid after a rotation. Empty without a rotation.
   std::string old_value_until;

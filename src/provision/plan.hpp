@@ -57,6 +57,8 @@ struct Step {
   // The step adds no access, so it may run even if the policy forbids the declared tenants.
   bool grants_nothing = false;
   bool replaces_lost_password = false;
+  // The step ends a token whose access already ends with its tenants or its access policy.
+  bool only_prevents_return = false;
 
   // Returns whether the step may take access away. If such a step fails, somebody may keep access
   // that they should have lost.

@@ -5,6 +5,8 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
+#include <string>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -44,6 +46,19 @@ Problem blocked_step_problem(const Step& step) {
   if (step.waits_for.empty())
     return {subject, "the deadline has passed", "run again, with a longer --timeout"};
   return {subject, "it waits for " + step.waits_for, "fix that first, and run again"};
+}
+
+// Rates the problem of a step that has failed or was not tried. A run must not fail or drag on for
+// a token that has already lost its access, because Helm might then roll the deactivation back.
+Problem rate_problem(const Step& step, Problem problem) {
+  problem.is_tolerable = !step.may_reduce_access() || step.only_prevents_return;
+  if (!step.only_prevents_return) return problem;
+  problem.is_warning = true;
+  problem.message.insert(
+      0, "its password can return when its tenant or access policy is active again: ");
+  problem.hint = "set the token itself to inactive, and upgrade until that succeeds";
+  if (problem.retry == Retry::until_deadline) problem.retry = Retry::briefly;
+  return problem;
 }
 
 Changes with_problem(const Result<Changes, Problem>& changes, const Problem& problem) {
@@ -160,18 +175,27 @@ class Run {
 
   // Plans a round in which the declared tenants cannot be applied in full, for the reason in
   // `problem`. The revocations in `allowed` run first. Once they are done, the remaining steps run
-  // only if they grant no access, and the others are listed in `problem` as held back.
+  // only if they grant no access, and the others are listed in `problem` as held back. With the
+  // admin API, one attempt is enough, so that the deactivation of a tenant never waits for its
+  // tokens.
   //
   // If nothing is held back, the problem is tolerable. A failed run would make Helm roll back,
   // which would undo the revocations.
   Changes plan_only_changes_granting_no_access(const Result<Changes, Problem>& allowed,
                                                Problem problem,
                                                const ChangePlanner& planner) const {
-    if (!allowed || !allowed->steps.empty()) return with_problem(allowed, problem);
+    if (!allowed) return with_problem(allowed, problem);
+    std::set<std::string> revocations;
+    for (const Step& step : allowed->steps) {
+      if (settings_.backend == Backend::gateway || !attempts_.contains(key_of(step)))
+        return with_problem(allowed, problem);
+      revocations.insert(key_of(step));
+    }
     auto plan = planner.plan_everything(declared_);
-    if (!plan) return with_problem(plan, problem);
+    if (!plan) return with_problem(revocations.empty() ? plan : allowed, problem);
     std::vector<std::string> held_back;
-    for (Step& step : std::exchange(plan->steps, {})) {
+    for (Step& step : std::exchange(plan->steps, allowed->steps)) {
+      if (revocations.contains(key_of(step))) continue;
       if (step.grants_nothing && step.waits_for.empty()) {
         plan->steps.push_back(std::move(step));
         continue;
@@ -237,8 +261,7 @@ class Run {
       return false;
     }
     if (!step.waits_for.empty() || !dependencies_.pause({})) {
-      blocked_.push_back(blocked_step_problem(step));
-      blocked_.back().is_tolerable = !step.may_reduce_access();
+      blocked_.push_back(rate_problem(step, blocked_step_problem(step)));
       return false;
     }
     log_upcoming_revocations(step);
@@ -249,8 +272,8 @@ class Run {
     }
     if (result && step.replaces_lost_password)
       outcome_.replaced_passwords.push_back(step.actions.front().subject.name);
-    Problem problem = result ? unconfirmed_write_problem(step) : result.error();
-    problem.is_tolerable = !step.may_reduce_access();
+    const Problem problem =
+        rate_problem(step, result ? unconfirmed_write_problem(step) : result.error());
     if (!may_retry(key, problem)) attempts_[key].given_up = problem;
     outcome_.problems.push_back(problem);
     return true;

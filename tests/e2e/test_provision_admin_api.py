@@ -64,11 +64,11 @@ def test_objects_are_created_changed_deactivated_and_never_deleted(start, quirks
     assert (team_a["display_name"], team_a["limits"]) == ("Team Ä", {"theirs": 1})
     assert server.objects["tenants"]["team-b"]["status"] == "inactive"
     assert realm == {"tenant": "team-a", "cluster": "main", "theirs": 1, "label_policies": [{"selector": '{env="dev"}'}]}
-    assert server.working() == held(tenants)
+    assert server.working() == {value: policy for value, policy in held(tenants).items() if policy.endswith("team-a")}
 
-    values["tokens"][1]["status"] = "active"
+    values["tenants"][1]["status"] = values["tokens"][1]["status"] = "active"
     succeeds(tenants.declare().run())
-    assert server.working() == held(tenants) and len(first.keys() - held(tenants).keys()) == 1
+    assert server.working() == held(tenants) and len(first.keys() - held(tenants).keys()) == 3
     writes, versions = server.writes, tenants.versions()
     assert (succeeds(tenants.run()).actions(), server.writes, tenants.versions()) == ([], writes, versions)
 

@@ -1,5 +1,6 @@
 add_room_test(provision
   SOURCES
+    ended_tokens_test.cpp
     interleaving_test.cpp
     lost_passwords_test.cpp
     moved_tokens_test.cpp

@@ -2,6 +2,7 @@
 // response body.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <set>
 #include <string>
@@ -37,6 +38,8 @@ struct Problem {
   // True if the problem only delays new access. False if somebody may keep access that should have
   // been revoked.
   bool is_tolerable = false;
+  // True for a tolerable problem that does not even fail a strict run.
+  bool is_warning = false;
 };
 
 // A token that has expired or will expire soon. It is reported separately from the Problems, so
@@ -66,6 +69,10 @@ struct Outcome {
   // False if the last round could not read the current state. The last problem then gives the
   // reason.
   bool could_read = false;
+
+  [[nodiscard]] bool has_only_warnings() const {
+    return std::ranges::all_of(problems, &Problem::is_warning);
+  }
 };
 
 }  // namespace tempo_admission::provision

@@ -122,7 +122,7 @@ int exit_code_of(const provision::Outcome& outcome, const ProvisionCommand& comm
       std::ranges::all_of(outcome.problems, &provision::Problem::is_tolerable))
     return exit_ok;
   if (!outcome.could_read) return exit_cannot_run;
-  return outcome.problems.empty() ? exit_ok : exit_findings;
+  return outcome.has_only_warnings() ? exit_ok : exit_findings;
 }
 
 int run_with_policy(const ProvisionCommand& command, const policy::Policy& policy,

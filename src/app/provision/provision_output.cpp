@@ -38,7 +38,8 @@ struct SummaryLine {
 
 SummaryLine summarize_outcome(const provision::Outcome& outcome) {
   if (!outcome.problems.empty())
-    return {.level = LogLevel::error, .message = "not everything is as declared"};
+    return {.level = outcome.has_only_warnings() ? LogLevel::warn : LogLevel::error,
+            .message = "not everything is as declared"};
   if (!outcome.expired.empty()) return {.level = LogLevel::warn, .message = "tokens have expired"};
   if (!outcome.expiring.empty()) return {.level = LogLevel::warn, .message = "tokens expire soon"};
   if (outcome.has_undeclared_own_token)
@@ -171,7 +172,8 @@ void log_outcome(const provision::Outcome& outcome) {
     log_as_json_line(LogLevel::warn, "active, but not declared", outcome.hash, subject);
   if (!outcome.replaced_passwords.empty()) log_replaced_passwords(outcome);
   for (const Problem& problem : outcome.problems)
-    log_as_json_line(LogLevel::error, "problem", outcome.hash, problem);
+    log_as_json_line(problem.is_warning ? LogLevel::warn : LogLevel::error, "problem", outcome.hash,
+                     problem);
   const SummaryLine summary = summarize_outcome(outcome);
   log_line(summary.level, summary.message, outcome.hash, [&](JsonWriter& json) {
     json.number("problems", outcome.problems.size());
