@@ -6,6 +6,7 @@ import re
 import pytest
 from harness.admin_server import AdminServer
 from harness.documented import sections
+from harness.gateway import Gateway
 from harness.provisioning import CHART, NAME, Tenants, in_days, tokens_in_notes
 from harness.tenant_installer import Installer
 
@@ -134,3 +135,43 @@ def test_with_the_admin_api_the_log_ends_with_a_warning_until_an_unrecorded_toke
     assert "if the server has them: read-mail, write-mail." in notes and warnings(notes) == []
     assert warnings(upgrade(release, tenantsByName={"maps": {}})) == []
     assert last_line() == (0, 0, "everything is as declared")
+
+
+def moved_in(notes):
+    return re.findall(r"([\w-]+) \(in ([\w-]+)\)", "".join(line for line in notes.splitlines() if "Secrets move" in line))
+
+
+def test_a_moved_secret_is_named_until_a_rotation_ends_its_password(cluster, release):
+    elsewhere = {"secretNamespace": cluster.create_namespace("clients")}
+    upgrade(release)
+    old = release.login("write-maps")
+    notes = upgrade(release, tenantsByName={"maps": {"write": elsewhere}, "mail": {"write": elsewhere | INACTIVE}})
+    assert moved_in(notes) == [("write-maps", release.namespace)] and "rotation" in notes
+    with Gateway(release.folder / "nginx") as gateway:
+        def answer():
+            gateway.mount(release.secret("tempo-gateway-htpasswd"))
+            return gateway.ask(old, "/v1/traces")
+
+        assert answer() == "200 maps"
+        rotated = elsewhere | {"rotation": {"generation": 2, "oldValueUntil": in_days(-1)}}
+        assert not moved_in(upgrade(release, tenantsByName={"maps": {"write": rotated, "read": rotated}, "mail": {}}))
+        assert answer() == "401"
+
+
+def test_with_the_admin_api_a_moved_secret_is_named_and_a_revocation_ends_its_password(cluster, release, server):
+    elsewhere = {"secretNamespace": cluster.create_namespace("clients")}
+    upgrade(release)
+    _, old = release.login("read-maps")
+    notes = upgrade(release, tenantsByName={"maps": elsewhere, "mail": {}})
+    assert moved_in(notes) == [("read-maps", release.namespace), ("write-maps", release.namespace)] and "rotation" not in notes
+    assert old in server.working()
+    for read in (INACTIVE, {}):
+        assert not moved_in(upgrade(release, tenantsByName={"maps": elsewhere | {"read": read}, "mail": {}}))
+    assert old not in server.working() and release.login("read-maps", elsewhere["secretNamespace"])[1] in server.working()
+
+
+def test_with_the_admin_api_the_ended_tokens_of_a_paused_team_are_removed_without_a_warning(release, server):
+    upgrade(release)
+    assert tokens_in_notes(upgrade(release, tenantsByName={"maps": {}, "mail": INACTIVE}))["revokes"] == {"read-mail", "write-mail"}
+    assert not warnings(upgrade(release, tenantsByName={"maps": {}}, tenants=[{"name": "mail"}]))
+    assert set(server.working().values()) == {"read-maps", "write-maps"}

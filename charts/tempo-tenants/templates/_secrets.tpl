@@ -15,7 +15,7 @@ declaration. The gateway's Job reads no Secret of an inactive token.
 {{- range $declared.tokens }}
 {{- $policy := get $named (print "access_policies/" .access_policy) | default dict }}
 {{- $tenant := dict }}
-{{- if eq (len ($policy.realms | default list)) 1 }}
+{{- if and (kindIs "slice" $policy.realms) (eq (len $policy.realms) 1) (kindIs "map" (first $policy.realms)) }}
 {{- $tenant = get $named (print "tenants/" (first $policy.realms).tenant) | default dict }}
 {{- end }}
 {{- if or (ne $root.Values.backend "gateway") (not (has "inactive" (list .status $policy.status $tenant.status))) }}

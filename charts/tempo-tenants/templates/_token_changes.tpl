@@ -20,7 +20,9 @@ is a JSON object with three sets of names:
 {{- $_ := set $onServer . (concat (get $stored . | default list) (get $declared . | default list)) }}
 {{- end }}
 {{- range $token, $login := include "tempo-tenants.logins" $onServer | fromJson }}
-{{- if and $login.tenants (not (hasKey $after $token)) (not (contains (printf " %s\n" $token) $record)) }}
+{{- /* A Job that keeps a record has already ended the tokens of an inactive tenant. */}}
+{{- $mayWork := and $login.tenants (or (not $record) (dig $token "tenants" list $before)) }}
+{{- if and $mayWork (not (hasKey $after $token)) (not (contains (printf " %s\n" $token) $record)) }}
 {{- $_ := set $changes.unrevoked $token true }}
 {{- end }}
 {{- end }}
@@ -42,6 +44,40 @@ is a JSON object with three sets of names:
 {{- end }}
 {{- end }}
 {{- toJson $changes }}
+{{- end }}
+
+{{/*
+The tokens whose Secret moves to another namespace while their password keeps working, as a JSON set of "NAME (in OLD_NAMESPACE)".
+It takes the root context, the stored declaration and the new one. A rotation or the loss of all tenants ends that password anyway.
+*/}}
+{{- define "tempo-tenants.movedSecrets" -}}
+{{- $left := dict }}
+{{- range $namespace, $names := include "tempo-tenants.secrets" (initial .) | fromJson }}
+{{- range $names }}
+{{- $_ := set $left (print $namespace "/" .) (list (trimPrefix "tempo-token-" .) $namespace) }}
+{{- end }}
+{{- end }}
+{{- range $namespace, $names := include "tempo-tenants.secrets" (list (first .) (last .)) | fromJson }}
+{{- range $names }}
+{{- $_ := unset $left (print $namespace "/" .) }}
+{{- end }}
+{{- end }}
+{{- $moved := dict }}
+{{- if $left }}
+{{- $before := include "tempo-tenants.logins" (index . 1) | fromJson }}
+{{- $after := include "tempo-tenants.logins" (last .) | fromJson }}
+{{- range $left }}
+{{- $held := get $before (first .) }}
+{{- $wanted := get $after (first .) }}
+{{- if and $held $wanted (le (int $wanted.generation) (int $held.generation)) }}
+{{- $tenants := concat $held.tenants $wanted.tenants }}
+{{- if lt (uniq $tenants | len) (len $tenants) }}
+{{- $_ := set $moved (printf "%s (in %s)" (first .) (last .)) true }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- toJson $moved }}
 {{- end }}
 
 {{/*
