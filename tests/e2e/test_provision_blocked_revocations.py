@@ -172,7 +172,8 @@ def test_a_rollback_without_the_revision_would_drop_the_newest_tenant(protected)
 def test_the_steps_for_an_uninstall_leave_no_working_token(protected):
     release = protected.release
     annotate, try_deletion = CONFIRM.splitlines()
-    ended = yaml.safe_load(re.search(r"Give every tenant `(.*?)`", sections("provisioning.md")["Uninstalling"])[1])
+    status = yaml.safe_load(re.search(r"Give \[every token\]\S+ `(.*?)`", sections("provisioning.md")["Uninstalling"])[1])
+    ended = {"write": status, "read": status}
     protected.write_values(tenantsByName={name: entry | ended for name, entry in release.values["tenantsByName"].items()})
     protected.type(REVOKE_ALL)
     assert "tenants/delete-protected" in protected.type(try_deletion, (1,))

@@ -60,5 +60,6 @@ def test_all_tokens_are_revoked(cluster, folder):
         return len(re.findall(r"(?m)^[^#].*:", release.secret("tempo-gateway-htpasswd")[".htpasswd"]))
 
     assert (release.upgrade()[0].returncode, logins()) == (0, 5)
-    ended = yaml.safe_load(re.search(r"To revoke all tokens, give every tenant `(.*?)`", PAGE["The declaration"])[1])
-    assert (release.upgrade(tenantsByName={"maps": ended, "mail": ended})[0].returncode, logins()) == (0, 0)
+    ended = yaml.safe_load(re.search(r"To revoke all tokens, give every token `(.*?)`", PAGE["The declaration"])[1])
+    team, desk = {"write": ended, "read": ended}, release.values["tokens"][0] | ended
+    assert (release.upgrade(tenantsByName={"maps": team, "mail": team}, tokens=[desk])[0].returncode, logins()) == (0, 0)

@@ -94,7 +94,8 @@ std::string advise_revoking_token_with_kubectl(const kube::AdmissionRequest& req
   // The advice in parentheses is for a user who has deleted the token from the list. That revokes
   // nothing until an upgrade succeeds, so the token must be listed again, as inactive.
   return "\n  To revoke a token meanwhile, set only its status to inactive (if it is not listed, "
-         "give its name to a copy of another token). The CronJob then ends it:\n    " +
+         "give its name to a copy of another token). The CronJob then ends it (with the admin API, "
+         "follow \"Revoke without Helm\" in docs/emergencies.md):\n    " +
          kubectl.with({"edit"}).text() + " $(" + find_declaration.text() + ")\n";
 }
 
