@@ -422,11 +422,11 @@ bool is_refusal_awaiting_config_map(const policy::Finding& finding) {
 
 // Whatever predicts a refusal of the real write is more important than any other warning.
 auto importance_of(const policy::Finding& finding) {
-  const Diagnostic& what = finding.what;
+  const Diagnostic& problem = finding.what;
   return std::tuple(denies(finding), finding.excuse == policy::Excuse::dry_run,
-                    what.detail == Detail::announces_refusal,
-                    what.code == code::change_loses_traces.code,
-                    what.code == code::manifest_would_not_start.code);
+                    problem.detail == Detail::announces_refusal,
+                    problem.code == code::change_loses_traces.code,
+                    problem.code == code::manifest_would_not_start.code);
 }
 
 void check_container_command(Rollout& rollout, const Workload& workload) {

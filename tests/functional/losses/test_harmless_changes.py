@@ -175,7 +175,8 @@ def test_a_move_into_or_out_of_a_secret_has_one_warning(cluster, was_in_secret, 
 @pytest.mark.parametrize("was_in_secret", [False, True])
 @pytest.mark.parametrize(("old", "new", "is_allowed"), [
     ((f"{RETENTION_FLAG}=1080h",), (f"{RETENTION_FLAG}=12h",), False), ((), (f"{RETENTION_FLAG}=12h",), False),
-    (("-storage.trace.s3.bucket=spans",), ("-storage.trace.s3.bucket=other",), False), ((f"{RETENTION_FLAG}=1080h",), (f"{RETENTION_FLAG}=2000h",), True)])
+    (("-storage.trace.s3.bucket=spans",), ("-storage.trace.s3.bucket=other",), False),
+    ((f"{RETENTION_FLAG}=1080h",), (f"{RETENTION_FLAG}=2000h",), True)])
 def test_a_flag_is_compared_during_that_move(cluster, was_in_secret, old, new, is_allowed):
     cluster.install(Install())
     cluster.store(Install(is_in_secret=was_in_secret, flags=old).workload())

@@ -1,5 +1,6 @@
 #include "policy/judge/files/held_files.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
