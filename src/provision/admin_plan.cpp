@@ -267,12 +267,7 @@ class AdminPlanner {
     });
     const auto& secret = state_.secrets.at(name);
     if (!grant.end_reason.empty()) {
-      for (const std::string& issued_name : active_tokens) {
-        plan_deactivation(issued_name, grant.end_reason);
-        plan_.steps.back().only_prevents_return =
-            !grant.paused_policy.empty() &&
-            string_member(state_.tokens.at(issued_name), "access_policy") == grant.paused_policy;
-      }
+      for (const std::string& issued_name : active_tokens) plan_end_of_token(issued_name, grant);
       // An unreadable Secret may refer to an active token that the admin API's list omits. That
       // token could not be deactivated, so the problem is reported.
       if (!secret && secret.error().retry != Retry::never)
@@ -431,6 +426,14 @@ class AdminPlanner {
     handled_tokens_.insert(token);
     add_step({"deactivate", {token_kind.name, token}, reason},
              UpdateObject{token_kind, token, {{"status", "inactive"}}}, {});
+  }
+
+  // Pausing an access policy takes no access from a token that has another one on the server.
+  void plan_end_of_token(const std::string& token, const Grant& grant) {
+    plan_deactivation(token, grant.end_reason);
+    plan_.steps.back().only_prevents_return =
+        !grant.paused_policy.empty() &&
+        string_member(state_.tokens.at(token), "access_policy") == grant.paused_policy;
   }
 
   void plan_creation(AdminKind kind, const std::string& name, Json fields,

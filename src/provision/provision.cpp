@@ -173,26 +173,28 @@ class Run {
     return planner.plan_everything(declared_);
   }
 
+  // Returns whether the revocations get this round to themselves. With the admin API, they get only
+  // one such round, so that the deactivation of a tenant never waits for its tokens.
+  bool must_run_alone(const std::vector<Step>& revocations) const {
+    return std::ranges::any_of(revocations, [this](const Step& step) {
+      return settings_.backend == Backend::gateway || !attempts_.contains(key_of(step));
+    });
+  }
+
   // Plans a round in which the declared tenants cannot be applied in full, for the reason in
-  // `problem`. The revocations in `allowed` run first. Once they are done, the remaining steps run
-  // only if they grant no access, and the others are listed in `problem` as held back. With the
-  // admin API, one attempt is enough, so that the deactivation of a tenant never waits for its
-  // tokens.
+  // `problem`. The revocations in `allowed` run first. After them, the remaining steps run only if
+  // they grant no access, and the others are listed in `problem` as held back.
   //
   // If nothing is held back, the problem is tolerable. A failed run would make Helm roll back,
   // which would undo the revocations.
   Changes plan_only_changes_granting_no_access(const Result<Changes, Problem>& allowed,
                                                Problem problem,
                                                const ChangePlanner& planner) const {
-    if (!allowed) return with_problem(allowed, problem);
+    if (!allowed || must_run_alone(allowed->steps)) return with_problem(allowed, problem);
     std::set<std::string> revocations;
-    for (const Step& step : allowed->steps) {
-      if (settings_.backend == Backend::gateway || !attempts_.contains(key_of(step)))
-        return with_problem(allowed, problem);
-      revocations.insert(key_of(step));
-    }
+    for (const Step& step : allowed->steps) revocations.insert(key_of(step));
     auto plan = planner.plan_everything(declared_);
-    if (!plan) return with_problem(revocations.empty() ? plan : allowed, problem);
+    if (!plan) return with_problem(with_problem(allowed, plan.error()), problem);
     std::vector<std::string> held_back;
     for (Step& step : std::exchange(plan->steps, allowed->steps)) {
       if (revocations.contains(key_of(step))) continue;
