@@ -4,6 +4,7 @@ import json
 import subprocess
 
 import pytest
+import yaml
 from harness.chart_output import template
 from harness.objects import service, tenants
 from harness.release import Release
@@ -63,6 +64,16 @@ def test_the_most_rules_that_get_no_warning_fit_and_many_more_do_not(cluster, tm
     done = client_side_apply(cluster, values(most), *INJECTED)
     assert done.returncode == 0, done.stderr
     assert "Too long" in client_side_apply(cluster, values(most + 30), *INJECTED).stderr
+
+
+@pytest.mark.parametrize(("teams", "has_condition"), [(20, True), (21, False)])
+def test_only_a_small_configuration_leaves_out_unchanged_writes(tmp_path, teams, has_condition):
+    values = values_file(tmp_path, APART["by label and namespace"], teams)
+    rendered = template("--values", values, "--set", "policyCheck.enabled=false", *INJECTED).stdout
+    printed = subprocess.check_output([binary(), "policy", "webhooks", "--policy", values], text=True)
+    for text in (rendered, printed):
+        configuration, = (one for one in yaml.safe_load_all(text) if one and one["kind"] == "ValidatingWebhookConfiguration")
+        assert ("changes-the-object" in str(configuration)) == has_condition
 
 
 def test_other_programs_objects_are_not_sent(cluster, tmp_path):

@@ -45,6 +45,8 @@ takes the place of all for a resource as soon as a rule has a webhook of its own
 {{- $_ := set $policy "exempt" (append $policy.exempt (include "tempo-admission.namespace" .)) }}
 {{- $selections := include "tempo-admission.selections" $policy | fromJsonArray }}
 {{- $validating := include "tempo-admission.webhooksOfRules" (list $policy $selections) | fromJson }}
+{{- /* With more webhooks, the condition for changes would make the configuration too large for a client-side apply. */}}
+{{- $onlyChanges := le (len $validating) 50 }}
 {{- $forms := include "tempo-admission.forms" . | fromYaml }}
 {{- $mutating := pick $validating "unlabelled" }}
 {{- range $resource := list "services" "configmaps" }}
@@ -81,7 +83,8 @@ takes the place of all for a resource as soon as a rule has a webhook of its own
 {{- $list := list }}
 {{- range concat $ofPresets (keys $webhooks | sortAlpha) | uniq }}
 {{- with get $webhooks . }}
-{{- $list = append $list (include "tempo-admission.printedWebhook" (dict "root" $ "webhook" . "phase" $phase "exempt" $policy.exempt) | fromYaml) }}
+{{- $list = append $list (include "tempo-admission.printedWebhook" (dict "root" $ "webhook" . "phase" $phase "exempt" $policy.exempt
+      "onlyChanges" $onlyChanges) | fromYaml) }}
 {{- end }}
 {{- end }}
 {{- $_ := set $printed $phase $list }}
@@ -89,7 +92,7 @@ takes the place of all for a resource as soon as a rule has a webhook of its own
 {{- toYaml $printed }}
 {{- end }}
 
-{{/* A webhook of _rule-webhooks.tpl as the API takes it. Takes {root, webhook, phase, exempt}. */}}
+{{/* A webhook of _rule-webhooks.tpl as the API takes it. Takes {root, webhook, phase, exempt, onlyChanges}. */}}
 {{- define "tempo-admission.printedWebhook" -}}
 {{- $mutates := eq .phase "mutating" }}
 {{- $exempt := include "tempo-admission.plainNamespaces" .exempt | fromJsonArray }}
@@ -116,7 +119,7 @@ rules:
 namespaceSelector: {{ printf "kubernetes.io/metadata.name %s %s" (ternary "NotIn" "In" (empty .namespaces)) (.namespaces | default $exempt | join ",") | list | include "tempo-admission.labelSelector" }}
 objectSelector: {{ .labels | default list | include "tempo-admission.labelSelector" }}
 {{- $conditions := .conditions | default list }}
-{{- if and .closed (not $mutates) }}
+{{- if and .closed $.onlyChanges (not $mutates) }}
 {{- $conditions = append $conditions (dict "name" "changes-the-object" "expression" (include "tempo-admission.changesObject" .)) }}
 {{- end }}
 {{- with $conditions }}

@@ -50,6 +50,15 @@ void add_mutating(const Model& model, const std::string& resource, std::vector<R
     merged.operations.set(static_cast<std::size_t>(operation));
 }
 
+// Lets a write that changes nothing pass during an outage. Many webhooks do without that, because
+// its condition would make their configuration too large for a client-side apply.
+void leave_out_unchanged_writes(std::map<std::string, Webhook>& validating) {
+  constexpr std::size_t max_webhooks = 50;
+  if (validating.size() > max_webhooks) return;
+  for (auto& [name, webhook] : validating)
+    if (webhook.may_fail_closed) webhook.conditions.push_back(change_condition());
+}
+
 }  // namespace
 
 RegisteredWebhooks webhooks_for(const Policy& policy) {
@@ -57,8 +66,7 @@ RegisteredWebhooks webhooks_for(const Policy& policy) {
   std::map<std::string, Webhook> validating;
   const std::vector<RuleNeeds> all = needs_of(policy.model());
   for (const RuleNeeds& needs : all) validating.emplace(needs.sent_by.name, needs.sent_by);
-  for (auto& [name, webhook] : validating)
-    if (webhook.may_fail_closed) webhook.conditions.push_back(change_condition());
+  leave_out_unchanged_writes(validating);
   for (const Webhook& webhook : webhooks_for_rollouts(policy.model()))
     validating.emplace(webhook.name, webhook);
   if (const auto webhook = webhook_for_releases(policy))
