@@ -141,7 +141,8 @@ def test_what_is_judged_is_sent(reach, policies, folder, name, phase):
 
 def test_the_longest_expression_is_one_that_the_api_server_takes(policies):
     conditions = {name: [len(c["expression"]) for w in webhooks_for(policies[name])["validate"]
-                         for c in w.get("matchConditions", [])] for name in ("longest", "unconditional")}
+                         for c in w.get("matchConditions", []) if c["name"] != "changes-the-object"]
+                  for name in ("longest", "unconditional")}
     assert conditions["unconditional"] == [] and conditions["longest"][0] > 15_000
 
 

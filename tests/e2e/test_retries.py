@@ -68,7 +68,7 @@ def test_the_printed_restart_reaches_only_the_components_of_that_tempo(cluster, 
         assert cluster.api.create(workload(named(name), in_namespace(tempo.namespace), with_labels(labels), with_container(args=None))).ok
     assert deploy(tempo, "apply", START).returncode == 0
     webhook.confirm(deploy(tempo, "apply", replace(START, retention=2)).stderr)
-    command, = re.findall(r"restart them: kubectl (.*)", deploy(tempo, "apply", replace(START, retention=2)).stderr)
+    command, = re.findall(r"by themselves, run: kubectl (.*)", deploy(tempo, "apply", replace(START, retention=2)).stderr)
     restarted = cluster.kubectl(*shlex.split(command)).stdout
     assert re.findall(r"/(\S+) restarted", restarted) == ["pier-compactor", "pier-query-frontend"]
 

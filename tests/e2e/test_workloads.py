@@ -99,7 +99,7 @@ def test_a_dry_run_before_the_new_configmaps_are_stored_passes(tempo, manager):
 def test_a_missing_configmap_is_a_warning(tempo):
     passes(tempo.apply(TEMPO_2))
     tempo.kubectl("delete", "configmap", "tempo-config")
-    assert "does not exist" in passes(tempo.kubectl("set", "image", "deployment/tempo-querier", f"tempo=grafana/tempo:{NEW}"))
+    assert "cannot start" in passes(tempo.kubectl("set", "image", "deployment/tempo-querier", f"tempo=grafana/tempo:{NEW}"))
 
 
 def rights(cluster, namespace, account):
