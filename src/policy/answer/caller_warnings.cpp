@@ -74,8 +74,12 @@ class WarningText {
       if (auto text = fitting(statement, ' ' + (before_reason + std::string(reasons.front()))))
         return *text;
     if (auto text = fitting(statement)) return *text;
-    if (Statement brief = statement; mentions(brief.advice, std::exchange(brief.path, {})))
-      if (auto text = fitting(brief)) return *text;
+    // If the hint names the field, the place need not repeat it.
+    if (!statement.path.empty() && mentions(statement.advice, statement.path)) {
+      Statement without_path = statement;
+      without_path.path.clear();
+      if (auto text = fitting(without_path)) return *text;
+    }
     statement.advice.clear();
     std::string shortest;
     for (const std::string_view message : shorter_messages(finding_.what)) {

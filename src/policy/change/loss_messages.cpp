@@ -144,8 +144,9 @@ std::string would(const LossCause& cause, const char* verb) {
 }
 
 std::string describe_deleted_traces(const LossCause& cause, const std::string& new_retention) {
-  if (new_retention.empty()) return "older traces";
-  return cause.after->number == 0 ? "all traces" : "traces older than " + new_retention;
+  const std::string fate = would(cause, "be deleted");
+  if (new_retention.empty()) return "older traces" + fate;
+  return (cause.after->number == 0 ? "all traces" : "traces older than " + new_retention) + fate;
 }
 
 std::string retention_loss_message(std::span<const LossCause> causes) {
@@ -165,8 +166,7 @@ std::string retention_loss_message(std::span<const LossCause> causes) {
   const std::string tenants = format_printable_tenant_names(causes);
   if (!cause.is_certain())
     return "the retention of " + tenants + would(cause, "change") + (hides_tenant ? "" : from + to);
-  const std::string deleted =
-      "; " + describe_deleted_traces(cause, after) + would(cause, "be deleted");
+  const std::string deleted = "; " + describe_deleted_traces(cause, after);
   const bool is_single_cause = causes.size() == 1;
   const std::string cut =
       would(cause, is_single_cause ? "cut its retention" : "cut their retention");

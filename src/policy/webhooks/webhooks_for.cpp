@@ -50,8 +50,8 @@ void add_mutating(const Model& model, const std::string& resource, std::vector<R
     merged.operations.set(static_cast<std::size_t>(operation));
 }
 
-// Lets a write that changes nothing pass during an outage. Many webhooks do without that, because
-// its condition would make their configuration too large for a client-side apply.
+// Lets a write that changes nothing pass during an outage. With many webhooks, this does nothing,
+// because a condition in each would make the configuration too large for a client-side apply.
 void leave_out_unchanged_writes(std::map<std::string, Webhook>& validating) {
   constexpr std::size_t max_webhooks = 50;
   if (validating.size() > max_webhooks) return;

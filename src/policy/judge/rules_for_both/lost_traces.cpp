@@ -116,8 +116,10 @@ class UpdateComparison {
     record_if_no_retention_is_shortened(causes);
     if (!changes_path && can_neighbour_change_result(causes))
       causes = recompute_causes_with_neighbour(std::move(causes));
+    // The stored label counts, so that a write cannot claim the exception by changing its own.
+    const std::string_view chart = chart_name_of(review_.request.old_object);
     for (LossCause& cause : causes) {
-      if (is_move_off_unshared_disks(chart_name_of(review_.request.old_object), cause))
+      if (is_move_off_unshared_disks(chart, cause))
         cause.lower_to_warning(LossCause::Kind::unshared_disks);
       cause.hidden = loss_details_to_redact(cause);
       if (needs_unread_neighbour(cause)) cause.evidence.add(Evidence::unread_neighbour);
