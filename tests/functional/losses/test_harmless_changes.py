@@ -1,6 +1,7 @@
 """A change that loses no trace passes, and its harmful twin is still refused."""
 
 import random
+import re
 from dataclasses import replace
 
 import pytest
@@ -62,7 +63,7 @@ def test_a_failed_read_does_not_let_an_undo_pass(cluster, code):
     cluster.store(Install(overrides_path="/quotas/overrides.yaml").config())
     assert write({"mail": entry()}).is_allowed and write({"mail": entry("2000h")}).is_allowed
     cluster.fail_reads_of("pier-tempo-config", code)
-    assert not write({"mail": entry()}).is_allowed
+    assert NOT_KNOWN in write({"mail": entry()}).refusal
 
 
 VARIABLE = Install(bucket="${BUCKET}", env_from=(config_map("site"), secret("store")))
@@ -91,7 +92,8 @@ def test_another_secret_in_env_from_only_warns(cluster, tmp_path, before, source
 def test_any_other_change_of_the_variable_is_refused(cluster, tmp_path, edit):
     cluster.install(VARIABLE)
     assert "[change/" in cluster.upgrade(replace(VARIABLE, **edit))
-    assert check(tmp_path, replace(VARIABLE, **edit), VARIABLE, fail_on="outage")[0] == 1
+    status, report = check(tmp_path, replace(VARIABLE, **edit), VARIABLE, fail_on="outage")
+    assert status == 1 and re.search(r"error: .*\[change/", report)
 
 
 def test_a_retention_from_another_secret_is_refused(cluster):
@@ -145,7 +147,8 @@ def test_check_announces_the_confirmation_that_the_tempo_chart_needs(cluster, tm
 @pytest.mark.parametrize("chart", ["tempo", "tempo-distributed"])
 def test_check_fails_the_same_move_off_a_volume(tmp_path, chart):
     before = replace(LOCAL, chart=chart, mount={"mountPath": "/var/tempo"})
-    assert check(tmp_path, replace(before, path=""), before, fail_on="outage")[0] == 1
+    status, report = check(tmp_path, replace(before, path=""), before, fail_on="outage")
+    assert status == 1 and re.search(r"error: .*\[change/loses-traces", report)
 
 
 @pytest.mark.parametrize(("bucket", "has_traces"), [
@@ -180,4 +183,5 @@ def test_a_move_into_or_out_of_a_secret_has_one_warning(cluster, was_in_secret, 
 def test_a_flag_is_compared_during_that_move(cluster, was_in_secret, old, new, is_allowed):
     cluster.install(Install())
     cluster.store(Install(is_in_secret=was_in_secret, flags=old).workload())
-    assert cluster.write(Install(is_in_secret=not was_in_secret, flags=new).workload()).is_allowed == is_allowed
+    moved = cluster.write(Install(is_in_secret=not was_in_secret, flags=new).workload())
+    assert moved.is_allowed == is_allowed and (is_allowed or LOSS in moved.refusal)
