@@ -84,13 +84,6 @@ bool mentions(std::string_view text, std::string_view name) {
   return false;
 }
 
-std::string without_quoted_text(std::string_view text) {
-  std::string unquoted;
-  for (std::size_t index = 0; index < text.size(); index = find_closing_delimiter(text, index) + 1)
-    unquoted += text[index];
-  return unquoted;
-}
-
 std::string as_sentences(std::span<const std::string> clauses, std::string_view path) {
   std::string text;
   const auto end_sentence = [&text] {

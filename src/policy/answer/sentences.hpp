@@ -16,9 +16,6 @@ namespace tempo_admission::policy {
 // Returns whether the text contains `name` as a whole word, and not only inside a longer word.
 [[nodiscard]] bool mentions(std::string_view text, std::string_view name);
 
-// Returns the text without the parts in quotes or brackets, which is where messages put user input.
-[[nodiscard]] std::string without_quoted_text(std::string_view text);
-
 // Joins the clauses into capitalized sentences. A first word is not capitalized if it looks like an
 // identifier: it contains more than letters, or occurs in the field's `path`. The last sentence
 // gets no full stop if it may end in something that the user will paste.

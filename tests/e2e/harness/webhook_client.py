@@ -43,12 +43,6 @@ class Connection:
         self.send(HEAD + BODY)
         return self.answer()
 
-    def closed_by_server(self):
-        try:
-            return self.socket.recv(1) == b""
-        except (ConnectionError, ssl.SSLError):
-            return True
-
 
 def is_patched(answer):
     status, _, review = answer
