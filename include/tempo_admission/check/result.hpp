@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -285,6 +286,21 @@ struct CheckReport {
   // does not select the Service.
   std::vector<std::string> missed_rules = {};
 };
+
+// Returns the report's result that has the same `key` as `other`, a result of another run. If there
+// is none, adds one about the same input, without findings and without a verdict.
+CheckResult& find_or_add_result(const CheckResult& other, const auto& key, CheckReport& report) {
+  const auto existing = std::ranges::find(report.results, std::invoke(key, other), key);
+  if (existing != report.results.end()) return *existing;
+  CheckResult& result = report.results.emplace_back();
+  result.file = other.file;
+  result.line = other.line;
+  result.kind = other.kind;
+  result.namespace_name = other.namespace_name;
+  result.name = other.name;
+  result.written = other.written;
+  return result;
+}
 
 // The Services of each Helm release. They are known only after its values have been resolved.
 using ServicesByRelease = std::map<const discovery::Installation*, discovery::ExposedServices>;

@@ -3,7 +3,6 @@
 #include <cstddef>
 #include <tuple>
 
-#include <algorithm>
 #include <set>
 #include <span>
 #include <string>
@@ -63,22 +62,6 @@ ReportedFinding to_hidden_error_warning(ReportedFinding reported, const std::str
   return reported;
 }
 
-// Returns the result in `merged` that is about the same Helm key as `earlier`. Creates it if
-// needed.
-CheckResult& find_or_add_result(const CheckResult& earlier, CheckReport& merged) {
-  const auto existing = std::ranges::find(merged.results, earlier.name, &CheckResult::name);
-  if (existing != merged.results.end()) return *existing;
-  ++merged.objects;
-  CheckResult& result = merged.results.emplace_back();
-  result.file = earlier.file;
-  result.line = earlier.line;
-  result.kind = earlier.kind;
-  result.namespace_name = earlier.namespace_name;
-  result.name = earlier.name;
-  result.written = earlier.written;
-  return result;
-}
-
 }  // namespace
 
 void report_hidden_errors(const policy::Policy& policy, const CheckOptions& options,
@@ -90,6 +73,7 @@ void report_hidden_errors(const policy::Policy& policy, const CheckOptions& opti
     for (const ReportedFinding& reported : result.findings)
       if (reported.finding.what.severity == Severity::error)
         known_errors.insert(error_identity(result, reported));
+  const std::size_t known_results = merged.results.size();
   const std::span files(values);
   for (std::size_t index = 0; index + 1 < files.size(); ++index) {
     auto hidden =
@@ -100,9 +84,10 @@ void report_hidden_errors(const policy::Policy& policy, const CheckOptions& opti
                                                    policy);
     for (CheckResult& earlier : hidden)
       for (ReportedFinding& reported : earlier.findings)
-        find_or_add_result(earlier, merged)
+        find_or_add_result(earlier, &CheckResult::name, merged)
             .findings.push_back(to_hidden_error_warning(std::move(reported), files[index].file));
   }
+  merged.objects += merged.results.size() - known_results;
 }
 
 }  // namespace tempo_admission::check

@@ -1,6 +1,5 @@
 #include "check/compare/unpinned_charts.hpp"
 
-#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -114,7 +113,10 @@ class NewestFindings {
     if (!reported.installations.empty())
       reported.installations.assign(places.begin(), places.end());
     downgrade_to_warning(reported);
-    CheckResult& result = result_like(newest);
+    const auto subject = [](const CheckResult& result) {
+      return std::tie(result.file, result.line, result.name);
+    };
+    CheckResult& result = find_or_add_result(newest, subject, report_);
     reported.file = file_of(newest, reported);
     if (!collector_.add(std::move(reported), result)) return;
     // The policy's `severity` must not make an error of the guess either.
@@ -122,21 +124,6 @@ class NewestFindings {
   }
 
  private:
-  // Returns the report's result about the same value. A new one has no verdict.
-  CheckResult& result_like(const CheckResult& newest) {
-    const auto subject = [](const CheckResult& result) {
-      return std::tie(result.file, result.line, result.name);
-    };
-    const auto existing = std::ranges::find(report_.results, subject(newest), subject);
-    if (existing != report_.results.end()) return *existing;
-    CheckResult& result = report_.results.emplace_back();
-    std::tie(result.file, result.line, result.name) = subject(newest);
-    result.kind = newest.kind;
-    result.namespace_name = newest.namespace_name;
-    result.written = newest.written;
-    return result;
-  }
-
   const ReleasePlaces& unpinned_;
   const policy::FindingCollector& collector_;
   CheckReport& report_;
