@@ -37,11 +37,6 @@ RE2 compile_pattern(const std::string& text) {
   return {text, RE2::Latin1};
 }
 
-// Debian 13's RE2 takes Abseil's string_view, which does not convert from the standard one.
-bool has_match(std::string_view text, const RE2& expression) {
-  return RE2::PartialMatch(re2::StringPiece(text.data(), text.size()), expression);
-}
-
 bool has_top_level_key(std::string_view text, const std::string& key) {
   return text.starts_with(key + ':') || has_any_word(text, {'\n' + key + ':', '\r' + key + ':'});
 }

@@ -1,7 +1,6 @@
 #include "discovery/installations/leftovers.hpp"
 
 #include <re2/re2.h>
-#include <re2/stringpiece.h>
 
 #include <algorithm>
 #include <cstdint>
@@ -36,10 +35,6 @@ constexpr std::string_view deployment_file_types =
     "star sh bash zsh ps1 mk py ts js mjs go cs java kt groovy rb container service j2 tpl tmpl "
     "gotmpl tftpl makefile justfile jenkinsfile tiltfile earthfile dockerfile containerfile";
 
-bool matches(std::string_view text, const RE2& expression) {
-  return RE2::PartialMatch(re2::StringPiece(text.data(), text.size()), expression);
-}
-
 // Returns whether a file with this name may deploy something. Excludes vendored code,
 // documentation, tests and the configuration of update bots.
 bool may_be_deployment_file(std::string_view file) {
@@ -51,7 +46,7 @@ bool may_be_deployment_file(std::string_view file) {
   const bool has_deployment_type =
       is_listed(name.substr(name.rfind('.') + 1), deployment_file_types) ||
       name.starts_with("dockerfile.");
-  return has_deployment_type && !matches(file, excluded_paths);
+  return has_deployment_type && !has_match(file, excluded_paths);
 }
 
 // Recognizes a Grafana dashboard, and a release that Helmfile does not install.
@@ -78,12 +73,12 @@ std::optional<std::uint32_t> find_line_mentioning_tempo(std::string_view text) {
   static const RE2 irrelevant_line(
       R"(^\s*(#|//|/?\*|@?echo\s|(-\s+)?(description|namespace|datasource))|github\.com/grafana/tempo([^/]|$))",
       RE2::Latin1);
-  const bool has_variable_chart = matches(text, variable_chart);
+  const bool has_variable_chart = has_match(text, variable_chart);
   for (std::uint32_t number = 1; !text.empty(); ++number) {
     auto line = take_line(text);
     line = line.substr(0, line.find(" # "));
-    if (!has_any_word(line, {"tempo", "lgtm-"}) || matches(line, irrelevant_line)) continue;
-    if (matches(line, qualified) || (has_variable_chart && matches(line, bare))) return number;
+    if (!has_any_word(line, {"tempo", "lgtm-"}) || has_match(line, irrelevant_line)) continue;
+    if (has_match(line, qualified) || (has_variable_chart && has_match(line, bare))) return number;
   }
   return std::nullopt;
 }

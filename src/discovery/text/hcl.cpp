@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "discovery/text/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"
@@ -37,12 +38,8 @@ class HclReader {
  private:
   static constexpr int max_depth = 50;
 
-  [[nodiscard]] bool next_is_any_of(std::string_view characters) const {
-    return !rest_.empty() && characters.find(rest_.front()) != characters.npos;
-  }
-
   bool skip_one_of(std::string_view characters) {
-    const bool is_match = next_is_any_of(characters);
+    const bool is_match = starts_with_any(rest_, characters);
     if (is_match) rest_.remove_prefix(1);
     return is_match;
   }
@@ -51,7 +48,7 @@ class HclReader {
 
   void skip_blanks(std::string_view extra_characters = {}) {
     while (true) {
-      if (next_is_any_of("#") || rest_.starts_with("//"))
+      if (rest_.starts_with('#') || rest_.starts_with("//"))
         skip_to(rest_.find('\n'));
       else if (rest_.starts_with("/*"))
         skip_to(std::min(rest_.find("*/"), rest_.size()) + 2);
@@ -72,10 +69,10 @@ class HclReader {
   std::string read_string() {
     std::string text;
     for (int open = 0; !rest_.empty() && (open > 0 || !skip_one_of("\"\n"));) {
-      if (next_is_any_of("{") && (open > 0 || text.ends_with('$'))) ++open;
-      if (open > 0 && next_is_any_of("}")) --open;
+      if (rest_.starts_with('{') && (open > 0 || text.ends_with('$'))) ++open;
+      if (open > 0 && rest_.starts_with('}')) --open;
       const bool is_escape = rest_.size() > 1 && skip_one_of("\\");
-      text += is_escape && next_is_any_of("n") ? '\n' : rest_.front();
+      text += is_escape && rest_.starts_with('n') ? '\n' : rest_.front();
       skip_to(1);
     }
     return text;
@@ -125,8 +122,8 @@ class HclReader {
     if (skip_one_of("\"")) return {.kind = Kind::string, .text = read_string()};
     if (rest_.starts_with("<<")) return {.kind = Kind::string, .text = read_heredoc()};
     Hcl value{.kind = Kind::word, .text = read_word()};
-    if (!value.text.empty() && (!next_is_any_of("(") || depth == max_depth)) return value;
-    if (!next_is_any_of("{[(")) {
+    if (!value.text.empty() && (!rest_.starts_with('(') || depth == max_depth)) return value;
+    if (!starts_with_any(rest_, "{[(")) {
       skip_to(1);
       return {};
     }
@@ -134,7 +131,7 @@ class HclReader {
       skip_brackets();
       return {};
     }
-    value.kind = next_is_any_of("{") ? Kind::object : next_is_any_of("[") ? Kind::list : Kind::call;
+    value.kind = rest_[0] == '{' ? Kind::object : rest_[0] == '[' ? Kind::list : Kind::call;
     skip_to(1);
     value.items = read_items(value.kind, depth + 1);
     return value;
@@ -143,7 +140,7 @@ class HclReader {
   Hcl read_expression(int depth) {
     Hcl value;
     skip_blanks();
-    for (bool is_first = true; !rest_.empty() && !next_is_any_of("\n,}])"); skip_blanks()) {
+    for (bool is_first = true; !rest_.empty() && !starts_with_any(rest_, "\n,}])"); skip_blanks()) {
       value = read_term(depth);
       if (!std::exchange(is_first, false)) value = {};
     }

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "discovery/text/trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"
 
@@ -38,7 +39,7 @@ class ShellReader {
       if (skip("\\\n") || skip("\\\r\n") || skip(" ") || skip("\t") || skip("\r")) continue;
       if (rest_.front() == '#')
         rest_.remove_prefix(std::min(rest_.find('\n'), rest_.size()));
-      else if (starts_with_any("\n;&|()"))
+      else if (starts_with_any(rest_, "\n;&|()"))
         end_command();
       else if (!skip_redirection())
         add_word();
@@ -60,10 +61,6 @@ class ShellReader {
     return c;
   }
 
-  [[nodiscard]] bool starts_with_any(std::string_view characters) const {
-    return !rest_.empty() && characters.find(rest_.front()) != characters.npos;
-  }
-
   void end_command() {
     if (!commands_.back().words.empty()) commands_.emplace_back();
     if (take_char() != '\n' || !heredoc_delimiter_) return;
@@ -73,12 +70,12 @@ class ShellReader {
   }
 
   bool skip_redirection() {
-    const std::size_t digits = starts_with_any("012") ? 1 : 0;
+    const std::size_t digits = starts_with_any(rest_, "012") ? 1 : 0;
     const auto redirect_operator = rest_.substr(digits, 3);
     if (redirect_operator.find_first_of("<>") != 0 || redirect_operator.starts_with("<("))
       return false;
     rest_.remove_prefix(digits);
-    while (starts_with_any("<>&- \t")) take_char();
+    while (starts_with_any(rest_, "<>&- \t")) take_char();
     auto target = read_word();
     if (redirect_operator.starts_with("<<") && redirect_operator != "<<<")
       heredoc_delimiter_ = std::move(target);
@@ -113,7 +110,7 @@ class ShellReader {
     while (!rest_.empty() && !skip("\"")) {
       if (skip("\\\n") || try_copy_bracketed_expression(word)) continue;
       const char c = take_char();
-      if (c == '\\' && starts_with_any("\"\\$`"))
+      if (c == '\\' && starts_with_any(rest_, "\"\\$`"))
         append_literal_char(take_char(), word);
       else
         word += c;
@@ -124,7 +121,7 @@ class ShellReader {
     std::string word;
     while (!rest_.empty()) {
       if (skip("\\\n") || skip("\\\r\n") || try_copy_bracketed_expression(word)) continue;
-      if (starts_with_any(" \t\r\n;&|()<>")) break;
+      if (starts_with_any(rest_, " \t\r\n;&|()<>")) break;
       const char c = take_char();
       if (c == '"')
         read_double_quoted(word);

@@ -2,6 +2,8 @@
 // library.
 #pragma once
 
+#include <re2/re2.h>
+
 #include <charconv>
 #include <cstddef>
 #include <optional>
@@ -39,6 +41,15 @@ using yaml::Value;
   std::size_t index = 0;
   const auto [end, error] = std::from_chars(text.begin(), text.end(), index);
   return error == std::errc() && end == text.end() ? std::optional(index) : std::nullopt;
+}
+
+[[nodiscard]] constexpr bool starts_with_any(std::string_view text, std::string_view characters) {
+  return !text.empty() && characters.find(text.front()) != characters.npos;
+}
+
+// Debian 13's RE2 takes Abseil's string_view, which does not convert from the standard one.
+[[nodiscard]] inline bool has_match(std::string_view text, const RE2& expression) {
+  return RE2::PartialMatch({text.data(), text.size()}, expression);
 }
 
 // Returns whether `word` is in `list`, whose words are separated by spaces.
