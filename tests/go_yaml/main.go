@@ -2,9 +2,9 @@
 // reading on what the tempo room lets pass, envsubst's on references to variables, and Helm's on values.
 //
 //	go_yaml -of yaml -from path/to/yaml_dump [-seed N] [-count N]
-//	go_yaml -of config -from path/to/config_judge [-seed N] [-count N]
-//	go_yaml -of types -from path/to/config_judge [-seed N] [-count N]
-//	go_yaml -of overrides -from path/to/overrides_judge [-seed N] [-count N] [-all]
+//	go_yaml -of config -from path/to/tempo_judge [-seed N] [-count N]
+//	go_yaml -of types -from path/to/tempo_judge [-seed N] [-count N]
+//	go_yaml -of overrides -from path/to/tempo_judge [-seed N] [-count N] [-all]
 //	go_yaml -of env -from path/to/env_dump [-seed N] [-count N]
 //	go_yaml -of rules -from path/to/env_judge [-seed N] [-count N]
 //	go_yaml -of values -from path/to/helm_render [-seed N] [-count N]
@@ -69,7 +69,7 @@ func run(of, from string, seed int64, count int, all bool, limit int) (int, int,
 	if err != nil {
 		return 0, 0, err
 	}
-	ours, err := start(from)
+	ours, err := start(from, of)
 	if err != nil {
 		return 0, 0, err
 	}
@@ -187,8 +187,8 @@ type program struct {
 	out     *bufio.Reader
 }
 
-func start(path string) (*program, error) {
-	command := exec.Command(path)
+func start(path, of string) (*program, error) {
+	command := exec.Command(path, of)
 	command.Stderr = os.Stderr
 	in, err := command.StdinPipe()
 	if err != nil {

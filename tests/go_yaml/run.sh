@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Second opinions written in Go, on random texts: on the yaml room's reading or the tempo room's verdicts.
 # Usage: run.sh yaml path/to/yaml_dump [TEXTS]
-#        run.sh config path/to/config_judge [TEXTS]
-#        run.sh types path/to/config_judge [TEXTS]                  types that read themselves, asked of dskit and Prometheus
-#        run.sh overrides path/to/overrides_judge [TEXTS [-all]]     -all: each field with each value as well
+#        run.sh config path/to/tempo_judge [TEXTS]
+#        run.sh types path/to/tempo_judge [TEXTS]                   types that read themselves, asked of dskit and Prometheus
+#        run.sh overrides path/to/tempo_judge [TEXTS [-all]]         -all: each field with each value as well
 #        run.sh env path/to/env_dump [TEXTS [-all]]                 -all: each character in a name as well
 #        run.sh rules path/to/env_judge [TEXTS]
 #        run.sh values path/to/helm_render [TEXTS]

@@ -110,8 +110,8 @@ file(GLOB_RECURSE cases CONFIGURE_DEPENDS *.yaml *.out)
 set_property(TARGET tempo_test APPEND PROPERTY LINK_DEPENDS ${cases})
 
 # A second opinion on the verdicts: go-yaml decoding into Tempo's own structs, rebuilt from the recorded fields.
-add_answering_program(overrides_judge judge_main.cpp tempo)
-add_test(NAME go_tempo COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh overrides $<TARGET_FILE:overrides_judge> 4000)
+add_answering_program(tempo_judge judge_main.cpp tempo)
+add_test(NAME go_tempo COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh overrides $<TARGET_FILE:tempo_judge> 4000)
 set_tests_properties(go_tempo PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)
 
 # And on references to environment variables: drone/envsubst itself.
@@ -120,8 +120,7 @@ add_test(NAME go_env COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh env $<TA
 set_tests_properties(go_env PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)
 
 # The same for tempo.yaml: go-yaml v2 decoding into structs that are made from the recorded fields.
-add_answering_program(config_judge config_judge_main.cpp tempo)
-add_test(NAME go_config COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh config $<TARGET_FILE:config_judge> 4000)
+add_test(NAME go_config COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh config $<TARGET_FILE:tempo_judge> 4000)
 set_tests_properties(go_config PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)
-add_test(NAME go_types COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh types $<TARGET_FILE:config_judge> 10000)
+add_test(NAME go_types COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh types $<TARGET_FILE:tempo_judge> 10000)
 set_tests_properties(go_types PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)
