@@ -153,6 +153,8 @@ struct Diagnostic {
   bool names_tenant = false;        // the first clause of the message has the name of its tenant
   // The file's values that the message repeats. An excerpt of the line need not mask them.
   std::vector<std::string> quoted_values = {};
+  // What the hint proposes for the key or value at `position`. It stays if the edits are removed.
+  std::string correction = {};
 
   // True if Tempo rejects the file or exits; no policy may lower such a finding and no cap may hide
   // it.

@@ -79,6 +79,7 @@ inline constexpr auto members_of<Diagnostic> = std::tuple{
     Member{&Diagnostic::advises_scan, Content::verbatim},
     Member{&Diagnostic::names_tenant, Content::verbatim},
     Member{&Diagnostic::quoted_values, Content::message},
+    Member{&Diagnostic::correction, Content::verbatim},
 };
 
 template <class Owner>

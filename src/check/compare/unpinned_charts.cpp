@@ -71,22 +71,23 @@ void drop_warnings_for_best_fit(const ReleasePlaces& unpinned, CheckResult& resu
 // it has no field of that name.
 void drop_renames_to_removed_fields(CheckReport& newest, const ReleasePlaces& unpinned,
                                     CheckReport& report) {
-  std::map<VersionlessIdentity, std::string> newest_hints;
+  std::map<VersionlessIdentity, const Diagnostic*> newest_problems;
   for (CheckResult& result : newest.results)
     for_each_finding(result, [&](const ReportedFinding& reported) {
       if (is_about_unknown_field(reported.finding.what) &&
           !unpinned_releases_with(reported, unpinned).empty())
-        newest_hints[versionless_identity(result, reported)] = reported.finding.what.hint;
+        newest_problems[versionless_identity(result, reported)] = &reported.finding.what;
     });
   for (CheckResult& result : report.results)
     for (ReportedFinding& reported : result.findings) {
       Diagnostic& problem = reported.finding.what;
-      const auto hint = newest_hints.find(versionless_identity(result, reported));
-      if (hint == newest_hints.end() || problem.edits.size() != 1 ||
-          problem.hint.find(problem.edits.front().replacement) == std::string::npos ||
-          hint->second.find(problem.edits.front().replacement) != std::string::npos)
+      if (problem.edits.empty() || problem.correction.empty()) continue;
+      const auto found = newest_problems.find(versionless_identity(result, reported));
+      if (found == newest_problems.end() || found->second->correction == problem.correction)
         continue;
-      problem.hint = hint->second.empty() ? "remove it, or pin the chart's version" : hint->second;
+      const std::string& hint = found->second->hint;
+      problem.hint = hint.empty() ? "remove it, or pin the chart's version" : hint;
+      problem.correction.clear();
       problem.edits.clear();
       reported.edits_in_file.clear();
     }

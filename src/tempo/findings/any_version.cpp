@@ -42,6 +42,7 @@ void merge_hint(Diagnostic& kept, const Diagnostic& older, Version version,
     kept.hint = older.hint;
     kept.hint_paths = older.hint_paths;
     kept.edits = older.edits;
+    kept.correction = older.correction;
   } else if (std::is_eq(misfit) && !kept.hint_paths.empty() && !older.hint_paths.empty() &&
              std::ranges::find_first_of(kept.hint_paths, older.hint_paths) ==
                  kept.hint_paths.end()) {

@@ -177,6 +177,7 @@ void Report::keep(const FindingInfo& code, Position position, std::string path, 
   entry.what.offending_value = std::move(entry.repair.offending_value);
   entry.what.names_tenant = entry.repair.names_tenant;
   entry.what.quoted_values = std::move(entry.repair.quoted_values);
+  if (entry.repair.fix) entry.what.correction = entry.repair.fix->replacement;
   entry.what.detail = entry.repair.detail;
   entry.what.impact = entry.repair.impact.value_or(code.impact);
   entry.what.is_named_mistake =
