@@ -8,7 +8,7 @@
 
 namespace tempo_admission::policy {
 
-// The results of all checks of one reading. Their findings are final.
+// The results of all checks of one reading. Later steps add findings, and reword some of these.
 struct CheckedPair {
   CheckedFiles checked;
   std::vector<RuleResult> results;  // Those of the selected rules come first.
