@@ -25,7 +25,7 @@ declare -rA packages_of=(
     [test]="bash zsh fish groff-base openssl curl jq python3 python3-venv python3-pip python3-pytest python3-yaml python3-jsonschema time valgrind"
     [lint]="clang-19 clang-tidy-19 clang-tools-19 clang-format-19 libclang-rt-19-dev llvm-19 shellcheck
             ca-certificates python3 python3-venv python3-pip libbenchmark-dev"
-    [suites]="rsync npm testssl.sh sslscan slowhttptest chromium fonts-liberation poppler-utils"
+    [suites]="git-lfs rsync npm testssl.sh sslscan slowhttptest chromium fonts-liberation poppler-utils"
     [e2e]="prometheus ca-certificates openssl util-linux python3 python3-venv python3-pip python3-pytest python3-yaml faketime
            nginx curl jq mmdebstrap debian-archive-keyring"
     [chart]="ca-certificates python3 python3-venv python3-pip"

@@ -52,6 +52,6 @@ def test_helm_reads_the_overrides_of_the_release(tmp_path, overrides, status):
 
 
 def test_every_snippet_of_the_page_is_run():
-    sources = "".join(file.read_text(encoding="utf-8") for file in Path(__file__).parent.glob("test_*.py"))
+    sources = "".join(file.read_text(encoding="utf-8") for file in Path(__file__).parent.glob("*.py"))
     named = set(re.findall(r'"([\w./-]+\.ya?ml)"', sources))
     assert snippets().keys() <= named

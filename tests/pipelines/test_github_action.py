@@ -1,14 +1,13 @@
 """The workflow of docs/ci.md under act, with our action as it is; others' actions are not run, only what they are given."""
 
 import json
-import os
 import re
 
 import pytest
+from github_runner import ACTION, WORKFLOW, prepare, run_workflow, with_inputs
 from workspace import (
     BAD,
     BINARY,
-    COMMIT,
     FAILURE_CASES,
     GOOD,
     LONG,
@@ -17,9 +16,7 @@ from workspace import (
     SETTINGS,
     SETTINGS_CASES,
     SHORT,
-    VERSION,
     config_map,
-    release,
     repository,
     run,
     snippet,
@@ -27,33 +24,10 @@ from workspace import (
     write,
 )
 
-WORKFLOW = ".github/workflows/tempo.yml"
-ACTION = ".github/actions/check/action.yml"
-# Takes the place of github/codeql-action/upload-sarif, and keeps the uploaded file.
-UPLOAD = """
-inputs: {sarif_file: {required: true}, category: {required: true}}
-runs:
-  using: composite
-  steps:
-    - {shell: bash, env: {FILE: "${{ inputs.sarif_file }}"}, run: cp "$FILE" FOLDER/uploaded.sarif}
-"""
-# Takes the place of the GitHub CLI, and has one release of one repository.
-GH = """#!/usr/bin/env bash
-[[ "$*" == "release download vVERSION --repo OWNER/tempo-admission "* ]] && cp FOLDER/release/* .
-"""
-
 
 @pytest.fixture
 def folder(tmp_path):
-    """Everything that the workflow reaches outside its repository."""
-    release(tmp_path / "release")
-    write(tmp_path, {
-        "codeql/upload-sarif/action.yml": UPLOAD.replace("FOLDER", str(tmp_path)),
-        "bin/gh": GH.replace("VERSION", VERSION).replace("FOLDER", str(tmp_path)),
-        f"ours/{ACTION}": (ROOT / ACTION).read_text(encoding="utf-8"),
-        "ours/CMakeLists.txt": (ROOT / "CMakeLists.txt").read_text(encoding="utf-8")})
-    (tmp_path / "bin" / "gh").chmod(0o755)
-    return tmp_path
+    return prepare(tmp_path)
 
 
 EVENTS = {
@@ -83,17 +57,11 @@ def change(folder, workspace, event, base, base_is_in, files):
 
 def act(folder, overrides, base=None, base_is_in="origin", event="pull_request", settings=(), **inputs):
     """Runs the page's workflow on a repository with these overrides, perhaps with other inputs."""
-    given = "".join(f"\n          {name.replace('_', '-')}: {json.dumps(value)}" for name, value in inputs.items())
-    workflow = snippet(WORKFLOW).replace("[pull_request, merge_group]", event).rstrip("\n") + (f"\n        with:{given}\n" if given else "\n")
+    workflow = with_inputs(snippet(WORKFLOW).replace("[pull_request, merge_group]", event), inputs)
     before, after = [{SETTINGS: text} for text in settings] or [{}, {}]
     workspace = repository(folder / "repository", {WORKFLOW: workflow, "clusters/tempo.yaml": config_map(overrides), **after})
-    codeql = re.search(r"github/codeql-action/upload-sarif@(\w+)", (ROOT / ACTION).read_text(encoding="utf-8"))[1]
     flags = change(folder, workspace, event, base, base_is_in, before) if base else []
-    return run("act", event, *flags, "--platform", "ubuntu-24.04=-self-hosted", "--no-cache-server",
-               "--secret", "GITHUB_TOKEN=token", "--action-cache-path", f"{folder}/cache",
-               "--local-repository", f"OWNER/tempo-admission@{COMMIT}={folder}/ours",
-               "--local-repository", f"github/codeql-action@{codeql}={folder}/codeql",
-               cwd=workspace, PATH=f"{folder}/bin:{os.environ['PATH']}")
+    return run_workflow(folder, workspace, event, *flags)
 
 
 def uploaded(folder):
@@ -151,8 +119,17 @@ def test_the_summary_says_what_changes_for_tenants(folder):
 
 @pytest.mark.parametrize(("overrides", "status"), [(GOOD, 0), (BAD, 1)])
 def test_without_the_base_all_findings_count(folder, overrides, status):
-    done = act(folder, overrides, base=overrides, base_is_in=None, only_new=True)
+    done = act(folder, overrides, base=overrides, base_is_in=None, only_new=True, fail_on="error")
     assert done.returncode == status and "could not be fetched" in done.stdout, done.stdout
+
+
+@pytest.mark.parametrize(("options", "status"), [
+    ({}, 1), ({"event": "merge_group"}, 1), ({"fail_on": "warning"}, 1), ({"event": "push", "fail_on": "loss"}, 1),
+    ({"event": "push"}, 0), ({"fail_on": "never"}, 0), ({"settings": ["fail-on: error"] * 2}, 0),
+    ({"args": "--fail-on error"}, 0)], ids=str)
+def test_a_pull_request_without_its_base_fails_unless_the_user_accepts_that(folder, options, status):
+    done = act(folder, GOOD, base=GOOD, base_is_in=None, **options)
+    assert done.returncode == status and "could not be fetched" in done.stdout and "fetch-depth: 0" in done.stdout, done.stdout
 
 
 @pytest.mark.parametrize("inputs", [

@@ -69,6 +69,12 @@ def run(*command, cwd, **environment):
                           env={**os.environ, **identity, **own_home, "NO_COLOR": "1", **environment})
 
 
+def git(*arguments, cwd):
+    done = run("git", *arguments, cwd=cwd)
+    assert done.returncode == 0, done.stdout
+    return done.stdout.strip()
+
+
 def write(folder, files):
     for name, text in files.items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)

@@ -4,8 +4,8 @@ description: Finds what Tempo or the tempo-admission webhook would refuse, befor
 
 inputs:
   paths:
-    description: Files, directories and patterns such as clusters/**/*.yaml, separated by spaces or new lines
-    default: .
+    description: Files, directories and patterns such as clusters/**/*.yaml, separated by spaces or new lines; if empty, the whole repository
+    default: ""
   policy:
     description: Policy file, or preset:NAME; if empty, that of .tempo-admission.yaml, or else the default policy
     default: ""
@@ -83,24 +83,76 @@ runs:
         PULL_HEAD: ${{ github.event.pull_request.head.sha }}
         TOKEN: ${{ github.token }}
       run: |
-        # The event's base can be older than the commit that was merged. A shallow clone still names the parents.
-        mapfile -t parents < <(git cat-file -p HEAD 2>/dev/null | sed -n '/^$/q; s/^parent //p')
-        if ((${#parents[@]} == 2)) && [[ ${parents[1]} == "$PULL_HEAD" ]]; then COMMIT=${parents[0]}; fi
+        # In a job with `container:`, the checkout belongs to another user. A fetch from it obeys this setting only in a file.
+        config=$(mktemp "$RUNNER_TEMP/tempo-admission-gitconfig.XXXXXX")
+        printf '[include]\npath = "%s"\n[safe]\ndirectory = *\n' "${GIT_CONFIG_GLOBAL:-$HOME/.gitconfig}" >"$config"
+        export GIT_CONFIG_GLOBAL=$config GIT_LFS_SKIP_SMUDGE=1 GIT_TERMINAL_PROMPT=0
+        # Git sends the token only to the server that issued it.
+        export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=http.$GITHUB_SERVER_URL/.extraheader
+        GIT_CONFIG_VALUE_0="Authorization: basic $(printf 'x-access-token:%s' "$TOKEN" | base64 -w0)"
+        export GIT_CONFIG_VALUE_0
+        server=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
+
+        # Even a shallow clone names the parents of its commit.
+        parents_of() { git -C "$1" cat-file -p HEAD | sed -n '/^$/q; s/^parent //p'; }
+        has_change() { grep -qxF "${PULL_HEAD:-${GITHUB_SHA:-}}" <<<"$(git -C "$1" rev-parse HEAD && parents_of "$1")"; }
+
+        merge_base() {
+          if [[ $(git -C "$1" rev-parse --is-shallow-repository) == false ]] && git -C "$1" merge-base "$COMMIT" "$PULL_HEAD"; then return; fi
+          local history
+          history=$(mktemp -d "$RUNNER_TEMP/tempo-admission-history.XXXXXX") && git init --quiet --bare "$history" &&
+            timeout 300 git -C "$history" fetch --quiet --filter=tree:0 -- "$server" "$COMMIT" "$PULL_HEAD" &&
+            git -C "$history" merge-base "$COMMIT" "$PULL_HEAD"
+        }
+
+        # Prints the commit that differs from the checkout only by the change. The event's base may be older or newer than that.
+        base_commit() {
+          if [[ -z $PULL_HEAD ]] || ! has_change "$1"; then
+            echo "$COMMIT"
+          elif [[ $(git -C "$1" rev-parse HEAD) != "$PULL_HEAD" && $(parents_of "$1" | wc -l) == 2 ]]; then
+            parents_of "$1" | grep -vxF "$PULL_HEAD"
+          else
+            merge_base "$1"
+          fi
+        }
+
+        # The base gets the same relative path as the checkout, because files without an older copy count as new.
+        check_out_base() {
+          local copy=$base/$1 commit yaml='--include=*.yaml,*.yml'
+          fetch() { [[ -n $1 ]] && timeout 300 git -C "$copy" fetch --quiet --depth=1 -- "$1" "$commit"; }
+          commit=$(base_commit "$1") && git init --quiet "$copy" || return
+          # What a sparse checkout leaves out would otherwise seem to be deleted.
+          if [[ $(git -C "$1" config core.sparseCheckout) == true ]]; then
+            install -D {"$1","$copy"}/.git/info/sparse-checkout && git -C "$copy" config core.sparseCheckout true || return
+          fi
+          { fetch "$PWD/$1" || fetch "$(git -C "$1" remote get-url origin)" || fetch "$server"; } &&
+            git -C "$copy" checkout --quiet --detach FETCH_HEAD || return
+          # Of the files in Git LFS, only YAML is worth downloading, and only if the workflow has done so for its checkout.
+          if [[ $(git -C "$1" lfs ls-files "$yaml") != *' * '* ]]; then return; fi
+          git -C "$copy" lfs install --local && git -C "$copy" remote add origin "$server" &&
+            GIT_LFS_SKIP_SMUDGE=0 timeout 300 git -C "$copy" lfs pull "$yaml"
+        }
+
+        # A workflow can check out several repositories, each below a `path:`.
+        mapfile -d '' all < <(find . -name .git -prune -printf '%h\0' 2>/dev/null | sort -z)
+        checkouts=()
+        for checkout in "${all[@]}"; do
+          if has_change "$checkout" 2>/dev/null; then checkouts+=("$checkout"); fi
+        done
+        if ((${#checkouts[@]} == 0)) && [[ -e .git || ${#all[@]} == 1 ]]; then checkouts=("${all[0]}"); fi
+        if [[ ! -e .git && ${#checkouts[@]} == 1 ]]; then echo "checkout=${checkouts[0]#./}" >>"$GITHUB_OUTPUT"; fi
+
         # The first push of a branch follows a commit of zeros.
         if [[ -z ${COMMIT//0/} ]]; then exit 0; fi
         base=$(mktemp -d "$RUNNER_TEMP/tempo-admission-base.XXXXXX")
-        # Git sends the token only to the server that issued it.
-        export GIT_TERMINAL_PROMPT=0 GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=http.$GITHUB_SERVER_URL/.extraheader
-        GIT_CONFIG_VALUE_0="Authorization: basic $(printf 'x-access-token:%s' "$TOKEN" | base64 -w0)"
-        export GIT_CONFIG_VALUE_0
-        fetch() { [[ -n $1 ]] && timeout 300 git -C "$base" fetch --quiet --depth=1 -- "$1" "$COMMIT" 2>/dev/null; }
-        if git init --quiet "$base" && { fetch "$PWD" || fetch "$(git remote get-url origin)"; } &&
-          git -C "$base" checkout --quiet --detach FETCH_HEAD; then
-          echo "directory=$base" >>"$GITHUB_OUTPUT"
-        else
-          echo "missing=true" >>"$GITHUB_OUTPUT"
-          echo "::warning::the base of the change could not be fetched, so all findings count and a loss cannot be ruled out; check out with fetch-depth: 0"
-        fi
+        remedy=
+        if ((${#checkouts[@]} == 0)); then remedy="run actions/checkout first; in a container, install Git before that"; fi
+        for checkout in "${checkouts[@]}"; do
+          check_out_base "$checkout" >"$base.log" 2>&1 && continue
+          sed 's/^/git: /' "$base.log"
+          remedy="give the job the permission contents: read, or check out with fetch-depth: 0"
+        done
+        if [[ -z $remedy ]]; then echo "directory=$base"; else echo "missing=$remedy"; fi >>"$GITHUB_OUTPUT"
 
     - name: Check
       id: check
@@ -108,10 +160,12 @@ runs:
       env:
         PROGRAM: ${{ inputs.program }}
         PATHS: ${{ inputs.paths }}
+        CHECKOUT_PATH: ${{ steps.base.outputs.checkout }}
         ARGUMENTS: ${{ inputs.args }}
         BASE: ${{ steps.base.outputs.directory }}
-        BASE_IS_MISSING: ${{ steps.base.outputs.missing }}
-        ONLY_NEW: ${{ (github.event.pull_request.base.sha || github.event.merge_group.base_sha) && inputs.only-new }}
+        MISSING_BASE_REMEDY: ${{ steps.base.outputs.missing }}
+        PULL_BASE: ${{ github.event.pull_request.base.sha || github.event.merge_group.base_sha }}
+        ONLY_NEW: ${{ inputs.only-new }}
         FAIL_ON: ${{ inputs.fail-on }}
         TEMPO_ADMISSION_POLICY: ${{ inputs.policy }}
         TEMPO_ADMISSION_TEMPO_VERSION: ${{ inputs.tempo-version }}
@@ -120,6 +174,7 @@ runs:
         program=${PROGRAM:-$RUNNER_TEMP/tempo-admission/tempo-admission}
         sarif=$RUNNER_TEMP/tempo-admission.sarif
         read -r -d '' -a paths <<<"$PATHS" || true
+        if ((${#paths[@]} == 0)); then paths=("${CHECKOUT_PATH:-.}"); fi
         read -ra arguments <<<"$ARGUMENTS"
         check() { "$program" check "${arguments[@]}" "$@" -- "${paths[@]}"; }
         tenants() { "$program" tenants "$@" --base "$BASE" --format markdown -- "${paths[@]}" || (($? == 1)); }
@@ -131,7 +186,7 @@ runs:
           for path in "${paths[@]}"; do
             if [[ -d $path && /$path/ != */../* ]]; then mkdir -p -- "$BASE/$path" || true; fi
           done
-          if [[ $ONLY_NEW == true ]]; then only_new=true; fi
+          if [[ $ONLY_NEW == true && -n $PULL_BASE ]]; then only_new=true; fi
         fi
         fail_on=${FAIL_ON// /}
         if [[ -n $fail_on ]]; then
@@ -148,15 +203,17 @@ runs:
         if [[ -n $BASE ]]; then
           echo "New findings:"
           decide --base "$BASE" ${fail_on:+"--fail-on=$fail_on"}
-          # Some paths and flags rule out a comparison. That counts like a base that cannot be fetched.
+          # Some paths and flags rule out a comparison, which the workflow's author has then chosen to do without.
           if [[ $status == 2 && $only_new == false && $causes != *,loss,* ]]; then
             echo "::warning::the change could not be compared with its base, so a loss cannot be ruled out"
             status=0
           fi
           if [[ $only_new == false ]]; then printf '\nAll findings:\n'; fi
-        elif [[ $causes == *,loss,* && -n $BASE_IS_MISSING ]]; then
-          echo "::error::fail-on has loss, and without the base a loss cannot be ruled out"
-          status=1
+        elif [[ -n $MISSING_BASE_REMEDY ]]; then
+          # Nobody can fetch the base of some pushes, such as a forced one, so those fail only on request.
+          level=warning
+          if [[ $causes == *,loss,* || -n $PULL_BASE && $causes != ,error, && $causes != ,never, ]]; then level=error status=1; fi
+          echo "::$level::the base of the change could not be fetched, so a loss cannot be ruled out; $MISSING_BASE_REMEDY"
         elif [[ $causes == *,loss,* ]]; then
           echo "::notice::this event has no base, so losses were not looked for"
         fi
