@@ -86,7 +86,8 @@ spec:
         in_base checkout --quiet --detach "$commit"
       }
       # Only a merged results pipeline has the first variable; it runs on a merge with that commit.
-      commit=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}}
+      target=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}}
+      commit=$target
       if [[ -z $commit && -n ${CI_COMMIT_BRANCH:-} ]]; then
         if [[ $CI_COMMIT_BRANCH == "$CI_DEFAULT_BRANCH" ]]; then commit=${CI_COMMIT_BEFORE_SHA:-}; else commit=fork-point; fi
       fi
@@ -104,7 +105,6 @@ spec:
         elif ! { base=$(mktemp -d) && get_base; }; then
           rm -rf -- "$base"
           base=
-          echo "warning: the base could not be fetched, so all findings count and a loss cannot be ruled out; the image needs Git"
           base_is_missing=true
         fi
       fi
@@ -117,7 +117,12 @@ spec:
         export TEMPO_ADMISSION_SETTINGS_BASE=$base
       fi
       if [[ -z $fail_on ]]; then causes=,$(check --show-settings 2>/dev/null | sed -n 's/^fail-on: //p' || true),; fi
-      if [[ $base_is_missing == true && $causes == *,loss,* ]]; then status=1; fi
+      if [[ $base_is_missing == true ]]; then
+        # Nobody can fetch the base of some pushes, such as a forced one, so those fail only on request.
+        level=warning
+        if [[ $causes == *,loss,* || -n $target && $causes != ,error, && $causes != ,never, ]]; then level=error status=1; fi
+        echo "$level: the base could not be fetched, so a loss cannot be ruled out; the image needs Git"
+      fi
 
       decide() { check "$@" || status=$(($? > status ? $? : status)); }
       reported=()
@@ -128,7 +133,7 @@ spec:
         tenants "${arguments[@]}" 2>/dev/null || tenants 2>/dev/null || echo "The tenants could not be compared."
         printf '\nNew findings:\n'
         decide --base "$base" ${fail_on:+"--fail-on=$fail_on"}
-        # Some paths and flags rule out a comparison. That counts like a base that cannot be fetched.
+        # Some paths and flags rule out a comparison, which the pipeline's author has then chosen to do without.
         if [[ $status == 2 && ${#reported[@]} == 0 && $causes != *,loss,* ]]; then
           echo "warning: the change could not be compared with its base, so a loss cannot be ruled out"
           status=0

@@ -17,6 +17,7 @@ from workspace import (
     SETTINGS_CASES,
     SHORT,
     config_map,
+    git,
     release,
     repository,
     run,
@@ -26,12 +27,6 @@ from workspace import (
 )
 
 COMPONENT = "templates/check.yml"
-
-
-def git(*arguments, cwd):
-    done = run("git", *arguments, cwd=cwd)
-    assert done.returncode == 0, done.stdout
-    return done.stdout.strip()
 
 
 def commit(origin, overrides):
@@ -65,6 +60,7 @@ def pipeline(folder, overrides, base=None, kind="merge request", settings=(), **
         "branch": {"CI_COMMIT_BRANCH": "topic"},
         "default branch": {"CI_COMMIT_BRANCH": "main", "CI_COMMIT_BEFORE_SHA": start},
         "base is missing": {"CI_MERGE_REQUEST_DIFF_BASE_SHA": COMMIT},
+        "forced push": {"CI_COMMIT_BRANCH": "main", "CI_COMMIT_BEFORE_SHA": COMMIT},
         "schedule": {"CI_COMMIT_BRANCH": "main", "CI_COMMIT_BEFORE_SHA": "0" * 40}}[kind]}
     if "CI_MERGE_REQUEST_DIFF_BASE_SHA" in variables:
         variables |= {"CI_PIPELINE_SOURCE": "merge_request_event", "CI_OPEN_MERGE_REQUESTS": "a/b!1"}
@@ -125,9 +121,12 @@ def test_failing_on_losses_where_none_is_found(folder, kind, status, said):
     assert done.returncode == status and said in done.stdout and codes(folder) == [], done.stdout
 
 
-def test_a_missing_base_fails_nothing_by_default(folder):
-    done = pipeline(folder, GOOD, kind="base is missing")
-    assert done.returncode == 0 and "could not be fetched" in done.stdout, done.stdout
+@pytest.mark.parametrize(("kind", "inputs", "status"), [
+    ("base is missing", {}, 1), ("base is missing", {"fail_on": "error"}, 0), ("base is missing", {"fail_on": "never"}, 0),
+    ("forced push", {}, 0)], ids=str)
+def test_a_merge_request_without_its_base_fails_unless_the_user_accepts_that(folder, kind, inputs, status):
+    done = pipeline(folder, GOOD, kind=kind, **inputs)
+    assert done.returncode == status and "could not be fetched" in done.stdout, done.stdout
 
 
 @pytest.mark.parametrize(("base", "status"), [(BAD, 0), (GOOD, 1)], ids=["old", "new"])
