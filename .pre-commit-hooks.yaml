@@ -5,7 +5,7 @@
   language: system
   entry: tempo-admission check
   args: [.]
-  files: \.(ya?ml|json)$
+  always_run: true # `check` follows files of many types, and deleting one can break another.
   pass_filenames: false
 - id: tempo-overrides
   name: Tempo's per-tenant overrides

@@ -49,3 +49,13 @@ def test_an_outage_is_not_committed(commit, name, wrap):
     assert refused.returncode == 1 and "because of an outage: overrides/no-rate-limit" in refused.stdout, refused.stdout
     accepted = commit(name, wrap(GOOD))
     assert accepted.returncode == 0, accepted.stdout
+
+
+def test_a_commit_without_yaml_is_checked(commit):
+    script = "helm install tempo grafana/tempo-distributed --version {} --values values.yaml\n"
+    values = "traces: {otlp: {grpc: {enabled: true}}}\ntempo: {structuredConfig: {ingester: {max_block_duration: 10m}}}\n"
+    assert commit("values.yaml", values).returncode == 0
+    accepted = commit("install.sh", script.format("2.26.2"))
+    assert accepted.returncode == 0, accepted.stdout
+    refused = commit("install.sh", script.format("3.3.0"))
+    assert refused.returncode == 1 and "does not start" in refused.stdout, refused.stdout
