@@ -11,7 +11,7 @@ SANITIZED := $(filter asan fuzz tsan,$(PRESET))
 configure = out=$$(cmake --preset $(1) 2>&1) || { echo "$$out"; exit 1; }
 
 .DEFAULT_GOAL := help
-.PHONY: help run build test install cost e2e chart gitops node suites bench docs site lint tidy syntax format asan tsan fuzz soak image package release arm64 reproducible sbom clean
+.PHONY: help run build test install cost e2e oldest chart gitops node suites bench docs site lint tidy syntax format asan tsan fuzz soak image package release arm64 reproducible sbom clean
 
 help: ## This list
 	@awk -F ':.*## ' '/^[a-z0-9]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -41,6 +41,11 @@ e2e: ## The program against a real API server, Helm and Prometheus (minutes; nee
 	@scripts/setup.sh build e2e
 	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
 	@tests/e2e/run.sh $(BUILD)/tempo-admission
+
+oldest: ## Installation and enforcement on the oldest Kubernetes that the chart accepts (needs micromamba)
+	@scripts/setup.sh build e2e
+	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
+	@tests/e2e/oldest-kubernetes.sh $(BUILD)/tempo-admission
 
 CHARTS := charts/tempo-admission charts/tempo-tenants
 helm_docs = scripts/go-tool.sh helm-docs --sort-values-order file --log-level warning --chart-search-root
