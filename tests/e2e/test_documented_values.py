@@ -41,15 +41,15 @@ def prometheus_operator(cluster):
     cluster.kubectl("delete", "-f", "-", stdin=kinds)
 
 
+def keeping(namespace, retention):
+    return tenants(namespace, f"{GOOD_OVERRIDES}    compaction: {{block_retention: {retention}}}\n", "runtime")
+
+
 def test_a_policy_file_takes_effect_and_losses_stay_refused(cluster, reader, installation):
     follow(sections("../charts/tempo-admission/README.md")["A custom policy file"], reader, installation)
     namespace = cluster.create_namespace("policy-file")
-
-    def keeping(retention):
-        return tenants(namespace, f"{GOOD_OVERRIDES}    compaction: {{block_retention: {retention}}}\n", "runtime")
-
-    assert cluster.api.create(keeping("30d")).ok
-    longer, shorter = cluster.api.replace(keeping("90d")), cluster.api.replace(keeping("7d"))
+    assert cluster.api.create(keeping(namespace, "30d")).ok
+    longer, shorter = cluster.api.replace(keeping(namespace, "90d")), cluster.api.replace(keeping(namespace, "7d"))
     assert not longer.ok and "tenants/above-maximum" in longer.message
     assert not shorter.ok and "change/loses-traces" in shorter.message
 
@@ -66,6 +66,20 @@ def test_only_the_chosen_namespaces_are_checked(cluster, reader, installation, e
     edit_values(reader, yaml.safe_load(yaml_blocks(INSTALL["Choose the namespaces"])[example]))
     upgrade(reader, installation, *shell_blocks(OPERATE["Changing the policy"]))
     wait_until(lambda: refusing() == checked, "only the chosen namespaces to be checked")
+
+
+def test_throwaway_namespaces_may_lose_traces_and_the_webhook_still_fails_closed(cluster, reader, installation):
+    def may_shorten(namespace):
+        return cluster.api.replace(keeping(namespace, "7d"), dry_run=True).ok
+
+    throwaway, production = cluster.create_namespace("pr"), cluster.create_namespace("production")
+    for namespace in (throwaway, production):
+        assert cluster.api.create(keeping(namespace, "30d")).ok and not may_shorten(namespace)
+    edit_values(reader, yaml.safe_load(yaml_blocks(INSTALL["Choose the namespaces"])[2]))
+    upgrade(reader, installation, *shell_blocks(OPERATE["Changing the policy"]))
+    wait_until(lambda: may_shorten(throwaway), "the suppression to be loaded")
+    assert not may_shorten(production)
+    assert "Fail" in cluster.kubectl("get", "validatingwebhookconfigurations", "--output=jsonpath={..failurePolicy}").stdout
 
 
 def test_the_events_and_the_log_say_what_was_refused_and_for_whom(cluster, reader, installation):
