@@ -41,7 +41,8 @@ function(link_first target)
 endfunction()
 
 # Most of the compile time at -O2 goes into inlining the standard library, which pays only where a review spends its
-# instructions. So only HOT sources get that; tests/budgets fails if one is missing from those lists.
+# instructions. So only HOT sources get that; tests/budgets fails if one is missing from those lists. The others
+# get -O1, which compiles in a third of the time. Link-time optimization is off, because it makes a review execute more instructions.
 function(optimize target)
   cmake_parse_arguments(CODE "HOT" "" "" ${ARGN})
   if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")

@@ -1,5 +1,7 @@
-# Publishes the manual on GitHub Pages. It runs only if the repository's owner has set the variable PUBLISH_SITE to "true";
-# see docs/releasing.md.
+# Publishes the manual on GitHub Pages. To turn it on, choose "GitHub Actions" as the source under "Pages" in the repository's
+# settings, and create the repository variable PUBLISH_SITE with the value "true".
+# If the site is not at https://OWNER.github.io/NAME/, set the repository variable SITE_URL to its address.
+# SOURCE_URL lets the site link to source files. Without it, those links become plain text.
 name: Site
 on:
   push:

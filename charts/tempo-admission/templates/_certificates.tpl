@@ -85,6 +85,7 @@ service.beta.openshift.io/inject-cabundle: "true"
 The certificate of the source "helm": {authority, serving}, each {renewAfter, data} of a Secret. Only an upgrade can renew
 them, so each is due after a third of its life, and `serving` by default lasts as long as `authority`. Its ca.crt is the
 caBundle. When a new CA is due, ca.crt trusts the old one too, which running pods still serve from.
+It fails without access to the cluster, because each render would create a new certificate while running pods keep the old one.
 */}}
 {{- define "tempo-admission.madeByHelm" -}}
 {{- if not (lookup "v1" "Service" "default" "kubernetes") }}

@@ -4,6 +4,13 @@
 
 Only new and changed examples are run, so delete recorded_outcomes.json to run all. The script needs root, `unshare`, `ip`, `curl`
 and `openssl`. Each Tempo runs in an empty network namespace, with local storage and without usage reports.
+
+A test requires that Tempo failed for each outage, and worked for every other warning. If Tempo fails but the warning should not be
+an outage, give the reason in the example's `why_not_outage`.
+
+The script imitates the kubelet, the Service and the directories of Grafana's image. It does not run Kafka, an object store or a
+second pod, and does not apply a memory limit. Warnings about rings and metrics queries are instead tested against the Tempo runs
+recorded in tests/tempo/data/config_running.jsonl.gz.
 """
 
 import json
