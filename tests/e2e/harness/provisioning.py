@@ -70,7 +70,7 @@ def running_jobs(cluster, namespace, folder, command=pod_command):
                 if job["metadata"]["uid"] not in seen and not job["status"]:
                     seen.add(job["metadata"]["uid"])
                     runs.append(Run(command(cluster, job, folder)).finish())
-                    status = _job_status(job["metadata"]["creationTimestamp"], runs[-1].code)
+                    status = _job_status(cluster, job["metadata"]["creationTimestamp"], runs[-1].code)
                     cluster.api.request("PUT", f"{path}/{job['metadata']['name']}/status", {**job, "status": status})
 
     thread = threading.Thread(target=work)
@@ -82,8 +82,10 @@ def running_jobs(cluster, namespace, folder, command=pod_command):
         thread.join()
 
 
-def _job_status(time, exit_code):
+def _job_status(cluster, time, exit_code):
     kinds = ("FailureTarget", "Failed") if exit_code else ("SuccessCriteriaMet", "Complete")
+    if int(cluster.api.request("GET", "/version").body["minor"]) < 31:  # Its controller sets no interim condition.
+        kinds = kinds[1:]
     counts = {"failed": 1} if exit_code else {"succeeded": 1, "completionTime": time}
     return {"startTime": time, "conditions": [{"type": kind, "status": "True"} for kind in kinds], **counts}
 
