@@ -77,8 +77,8 @@ def test_throwaway_namespaces_may_lose_traces_and_the_webhook_still_fails_closed
         assert cluster.api.create(keeping(namespace, "30d")).ok and not may_shorten(namespace)
     edit_values(reader, yaml.safe_load(yaml_blocks(INSTALL["Choose the namespaces"])[2]))
     upgrade(reader, installation, *shell_blocks(OPERATE["Changing the policy"]))
-    wait_until(lambda: may_shorten(throwaway), "the suppression to be loaded")
-    assert not may_shorten(production)
+    installation.sync_and_wait("policy")
+    assert may_shorten(throwaway) and not may_shorten(production)
     assert "Fail" in cluster.kubectl("get", "validatingwebhookconfigurations", "--output=jsonpath={..failurePolicy}").stdout
 
 
