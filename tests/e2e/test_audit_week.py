@@ -73,6 +73,8 @@ class Tempo:
         assert answer.ok or "denied the request" in answer.message, answer.message
         if answer.ok and not write.is_dry_run:
             self.stored = entries
+            # The API server first admits an update against its cached object, and again if that was stale. This waits for the cache.
+            assert self.api.request("GET", f"{path}?resourceVersion={answer.body['metadata']['resourceVersion']}").ok
         return answer.ok
 
     def _config_map(self, entries):
