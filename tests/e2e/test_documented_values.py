@@ -70,7 +70,9 @@ def test_only_the_chosen_namespaces_are_checked(cluster, reader, installation, e
 
 def test_throwaway_namespaces_may_lose_traces_and_the_webhook_still_fails_closed(cluster, reader, installation):
     def may_shorten(namespace):
-        return cluster.api.replace(keeping(namespace, "7d"), dry_run=True).ok
+        answer = cluster.api.replace(keeping(namespace, "7d"), dry_run=True)
+        assert answer.ok or "change/loses-traces" in answer.message, answer.message
+        return answer.ok
 
     throwaway, production = cluster.create_namespace("pr"), cluster.create_namespace("production")
     for namespace in (throwaway, production):
