@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(tempo_admission VERSION 0.8.0 LANGUAGES CXX)
+project(tempo_admission VERSION 0.9.0 LANGUAGES CXX)
 
 set(TEMPO_ADMISSION_DOCS_ADDRESS "" CACHE STRING "Where docs/ is on the web; reports then link to it")
 set(TEMPO_ADMISSION_COMMIT "" CACHE STRING "The commit that `version` prints, for sources without their .git")

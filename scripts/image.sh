@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-readonly tag=${1:-tempo-admission:0.8.0}
+readonly tag=${1:-tempo-admission:0.9.0}
 readonly base=debian:bookworm-slim # as the Dockerfile's FROM asks for it
 readonly most_mb=30
 readonly work=$PWD/build/image

@@ -2,8 +2,8 @@ apiVersion: v2
 name: tempo-tenants
 description: Provisions declared tenants, access policies and tokens of Grafana Tempo from inside the cluster
 type: application
-version: 0.8.0
-appVersion: 0.8.0
+version: 0.9.0
+appVersion: 0.9.0
 kubeVersion: ">=1.30.0-0"
 keywords: [tempo, grafana, tracing, tenants, provisioning]
 annotations:
@@ -11,4 +11,4 @@ annotations:
   artifacthub.io/license: Apache-2.0
   artifacthub.io/images: |
     - name: tempo-admission
-      image: tempo-admission:0.8.0
+      image: tempo-admission:0.9.0

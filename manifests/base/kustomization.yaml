@@ -35,4 +35,4 @@ configMapGenerator:
     disableNameSuffixHash: true
 images:
 - name: tempo-admission
-  newTag: 0.8.0
+  newTag: 0.9.0

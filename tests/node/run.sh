@@ -45,7 +45,7 @@ add_images() {
     images add --quiet "$container" "$root/usr/bin/busybox" /busybox >/dev/null
     images config --entrypoint '["/busybox", "sleep", "infinity"]' "$container"
     images commit --quiet --rm "${policy[@]}" "$container" "docker-archive:$root/pause.tar:localhost/pause:1" >/dev/null
-    images push --quiet "${policy[@]}" tempo-admission:0.8.0 "docker-archive:$root/image.tar:localhost/tempo-admission:0.8.0"
+    images push --quiet "${policy[@]}" tempo-admission:0.9.0 "docker-archive:$root/image.tar:localhost/tempo-admission:0.9.0"
 }
 
 # The page also runs the program on the reader's machine, so the image's files are added to the system.

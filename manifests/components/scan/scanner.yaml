@@ -41,7 +41,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
       - name: scan
-        image: tempo-admission:0.8.0
+        image: tempo-admission:0.9.0
         # In these manifests the policy has the mode, and no flag lowers it.
         args: [scan, --every=5m, --policy=/etc/tempo-admission/policy/policy.yaml, --webhook-mode=enforce, --webhook-name=tempo-admission]
         env:
