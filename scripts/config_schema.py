@@ -71,9 +71,6 @@ READ_AS = {
 }
 # A name that later versions gave to another type: what a field of that name and kind is called since.
 RENAMED = {("config.Header", "map"): "config.ProxyHeader"}
-# Fields that Tempo's main branch has dropped without a word in the release notes. The release may still have them, so it keeps
-# the rows of the version before it.
-PERHAPS_GONE = {"3.1": ["metrics_generator.processor.span_metrics.subprocessors"]}
 LEGACY_BLOCK = "overrides.<legacy>"
 SHARED = ("enable_legacy_overrides", "per_tenant_override_config", "per_tenant_override_period", "user_configurable_overrides")
 
@@ -186,8 +183,7 @@ def without_wrappers(rows):
 
 def rows_of(fields, tenant, version):
     rows = [{**row, "type": RENAMED.get((row.get("type"), row.get("kind")), row.get("type"))} for row in fields[version]]
-    before = list(fields)[list(fields).index(version) - 1]
-    rows = without_wrappers(rows) + [row for row in fields[before] if row["path"] in PERHAPS_GONE.get(version, [])]
+    rows = without_wrappers(rows)
     for row in rows:
         check(row, version)
     rows += [row for row in UNREACHED if any(r["path"].startswith(HEADERS.split("<")[0]) for r in rows)]

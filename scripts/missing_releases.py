@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
-VERSIONS = ROOT / "include/tempo_admission/tempo/version.hpp"
+VERSIONS = ROOT / "include/tempo_admission/tempo/releases.inc"
 CHARTS = ROOT / "src/helm/charts"
 LIMIT_SECONDS = 120
 
@@ -34,18 +34,14 @@ def tagged(repository: str, prefix: str) -> set[Release]:
     return releases_in(tags, rf"refs/tags/{prefix}(\d+)\.(\d+)\.(\d+)$")
 
 
-def lines_for(name: str, releases: set[Release], fault: str) -> Iterator[str]:
+def lines_for(name: str, releases: set[Release]) -> Iterator[str]:
     if releases:
-        yield f"{name}: {fault}: " + ", ".join(".".join(map(str, release)) for release in sorted(releases))
+        yield f"{name}: not recorded: " + ", ".join(".".join(map(str, release)) for release in sorted(releases))
 
 
 def missing_of_tempo(repository: str) -> Iterator[str]:
-    header, released = VERSIONS.read_text(), tagged(repository, "v")
-    known = releases_in(header, r"\bv(\d+)_(\d+)_(\d+),")
-    [confirmed] = releases_in(header, r"default_version = Version::v(\d+)_(\d+);")
-    yield from lines_for("Tempo", {release for release in released - known if release > min(known)}, "not recorded")
-    yield from lines_for("Tempo", {release for release in released & known if release[:2] > confirmed},
-                         "recorded from the main branch, not from the tag")
+    known = releases_in(VERSIONS.read_text(), r"^PATCH\((\d+), (\d+), (\d+)\)")
+    yield from lines_for("Tempo", {release for release in tagged(repository, "v") - known if release > min(known)})
 
 
 def missing_of_chart(repository: str, records: Path) -> Iterator[str]:
@@ -53,7 +49,7 @@ def missing_of_chart(repository: str, records: Path) -> Iterator[str]:
     section = re.split(r"\n(?=\S)", records.read_text().partition("\nreleases:\n")[2])[0]
     known = releases_in(section, r"(\d+)\.(\d+)\.(\d+)(?=[],])")
     lacking = {release for release in tagged(repository, records.stem + "-") - known if release > min(known)}
-    yield from lines_for(f"chart {records.stem}", lacking, "not recorded")
+    yield from lines_for(f"chart {records.stem}", lacking)
 
 
 def main() -> int:

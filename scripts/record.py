@@ -7,7 +7,7 @@
 Tempo runs in a network namespace of its own, with local storage and without usage reports. Nothing is fetched or built.
 `tempo` writes the tables of fields and flags, and records whether Tempo accepts each input of tests/tempo/data, and with which
 warnings. It does not run a complete installation, so it does not update the recordings config_starts, config_running,
-receiver_fields and tenant_limits, which have no entries for 3.1.
+receiver_fields and tenant_limits. Of these, only config_starts has entries for 3.1.
 The tests hold the program to the records, so each line that is printed is a difference from the program too.
 Exit codes: 0 done, 1 --dry-run found differences, 2 could not run. docs/new-tempo-version.md has the steps around it.
 """

@@ -95,7 +95,8 @@ MountedFinding to_mounted_finding(const policy::Finding& finding, const std::str
           .code = catalog_row(problem).code,
           .description = policy::meaning_of(problem),
           .detail = problem.detail,
-          .mode = enforcement_mode_of_mounted_finding(finding)};
+          .mode = enforcement_mode_of_mounted_finding(finding),
+          .lift = problem.lift};
 }
 
 MountedViolation to_mounted_violation(const policy::Finding& finding,

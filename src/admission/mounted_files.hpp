@@ -44,6 +44,7 @@ struct MountedFinding {
   // How strictly the finding is acted on. A violation of the user's policy has the mode of the
   // violated rule, such as `warn`. Any other problem has the mode `enforce`.
   policy::Mode mode = policy::Mode::enforce;
+  Lift lift = Lift::impossible;
 
   // Returns, for example, "ConfigMap 'tempo-config' (tempo.yaml, line 12)".
   [[nodiscard]] std::string format_location() const;

@@ -42,6 +42,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
+#include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/tempo/live_stores.hpp"
@@ -162,22 +163,24 @@ void check_version_label(Rollout& rollout, const Workload& before, const Workloa
                  "check its files with: " + format_scan_command(rollout, after)));
 }
 
-// Returns warnings about flags that the image's Tempo does not define. A container is skipped if
-// this program does not know its release of Tempo.
-Diagnostics find_unknown_flags(const Workload& workload) {
+// Returns warnings about the flags with which the image's Tempo would not start. A container is
+// skipped if its tag is not a version, or is older than the known releases.
+Diagnostics find_unknown_flags(const Rollout& rollout, const Workload& workload) {
   Diagnostics warnings;
   for (const Container& container : workload.containers()) {
     const auto& spec = container_spec(container);
     const auto release = tempo::parse_version(spec.tag);
-    if (!release || release->fit != tempo::ParsedVersion::Fit::known) continue;
+    if (!release || release->fit == tempo::Fit::older) continue;
     tempo::ConfigSettings settings;
     settings.version = release->version;
-    // Pass on whether the image may be a newer patch release than this program knows.
-    settings.later = release->later;
+    settings.fit = release->fit;
+    settings.is_lifted = rollout.collector().lifts();
     settings.containers = {spec.process};
     tempo::FileResult result = tempo::judge_flags(settings);
     for (Diagnostic& problem : result.diagnostics) {
+      if (!problem.stops_tempo()) continue;
       problem.path.clear();
+      problem.lift = Lift::impossible;
       lower_to_warning(problem);
       warnings.push_back(std::move(problem));
     }
@@ -282,28 +285,31 @@ void report_unread_config_maps(Rollout& rollout, const Change& change,
   }
 }
 
-// Describes one reason why Tempo would not start. The message may repeat an unknown flag, because
-// the user has sent it. A fetched ConfigMap must stay private, so for an error in a file the user
-// gets only the location and `diagnosis_hint`.
-Diagnostic describe_start_failure(const MountedFinding& reason, const Workload& after,
-                                  const std::string& remedy, const std::string& diagnosis_hint) {
+// Reports one reason why Tempo would not start. The message may repeat an unknown flag, because the
+// user has sent it. A fetched ConfigMap must stay private, so for an error in a file the user gets
+// only the location and `hint`.
+void report_start_failure(Rollout& rollout, const MountedFinding& reason, const Workload& after,
+                          const std::string& hint, policy::EvidenceSet evidence) {
   const std::string tempo_name =
       after.image_version().empty() ? "Tempo" : "Tempo " + after.image_version();
-  const Diagnostics unknown_flags =
-      reason.code == code::manifest_unknown_flag.code ? find_unknown_flags(after) : Diagnostics();
-  if (!unknown_flags.empty())
-    return diagnostic(code::manifest_would_not_start, Position(),
-                      "for " + tempo_name + ", " + unknown_flags.front().message + " (" +
-                          std::string(reason.code) + ')',
-                      unknown_flags.front().hint);
-  const std::string workaround =
-      is_newer_field(reason.code) ? "if the field is right, suppress that finding by its path, or "
-                                    "lower its severity in the policy; "
-                                  : "";
-  return diagnostic(code::manifest_would_not_start, Position(),
-                    tempo_name + " would not start with " + reason.format_location() +
-                        " because of " + std::string(reason.code),
-                    remedy + "; " + workaround + "for the cause, " + diagnosis_hint);
+  policy::Finding finding{
+      .mode = policy::Mode::enforce,
+      .what = diagnostic(code::manifest_would_not_start, Position(),
+                         tempo_name + " would not start with " + reason.format_location() +
+                             " because of " + std::string(reason.code),
+                         hint),
+      .evidence = evidence};
+  if (reason.code == code::manifest_unknown_flag.code)
+    if (const Diagnostics flags = find_unknown_flags(rollout, after); !flags.empty()) {
+      finding.what.message = "for " + tempo_name + ", " + flags.front().message + " (" +
+                             std::string(reason.code) + ')';
+      finding.what.hint = flags.front().hint;
+    }
+  finding.what.lift = reason.lift;
+  if (reason.lift == Lift::possible)
+    finding.loss.confirmation =
+        policy::suppression_to_lift(reason.code, rollout.request.namespace_name);
+  rollout.add(pod_template_field, std::move(finding));
 }
 
 bool mounts_all_of(const Workload& workload, const std::set<std::string>& config_map_names) {
@@ -330,10 +336,9 @@ void report_start_failures(Rollout& rollout, const Change& change,
   const std::string diagnosis_hint = format_diagnosis_hint(rollout, change.before, after);
   const policy::EvidenceSet evidence = collect_start_failure_evidence(rollout, change, old_verdict);
   for (const MountedFinding& reason : pick_fatal_findings_to_show(new_verdict.fatal_findings))
-    rollout.add(
-        pod_template_field,
-        describe_start_failure(reason, after, "store a file that it loads first", diagnosis_hint),
-        evidence);
+    report_start_failure(rollout, reason, after,
+                         "store a file that it loads first; for the cause, " + diagnosis_hint,
+                         evidence);
 }
 
 // Runs the checks that need the mounted files, and adds their findings to the review. Returns true
@@ -370,7 +375,7 @@ bool run_checks_on_mounted_files(Rollout& rollout, const Change& change) {
 
   // If a new workload was refused, the cause may be that its new ConfigMap is not stored yet. Do
   // not suggest that if the workload has an unknown flag, which no ConfigMap can cause.
-  if (tempo_config_map && find_unknown_flags(after).empty())
+  if (tempo_config_map && find_unknown_flags(rollout, after).empty())
     hint_at_unstored_config_if_creation_refused(rollout, *tempo_config_map);
   report_new_warnings(rollout, files, after, old_verdict, new_verdict);
   return rollout.question.fetched.may_read_config_maps && new_verdict.tempo_would_load_all_files();
@@ -469,7 +474,7 @@ void check_workload_change(Rollout& rollout, const Change& change) {
     check_version_label(rollout, change.before, after);
   }
   // Report all unknown flags, even in a dry run, because they do not depend on any file.
-  for (Diagnostic& problem : find_unknown_flags(after))
+  for (Diagnostic& problem : find_unknown_flags(rollout, after))
     rollout.add(pod_template_field, std::move(problem));
   check_container_command(rollout, after);
 }
@@ -493,11 +498,10 @@ void check_start_of_planned_workload(Rollout& rollout, const Workload& workload,
                                      const MountedVerdict& verdict) {
   if (replicas_of(rollout.request.object) == 0) return;
   for (const MountedFinding& reason : pick_fatal_findings_to_show(verdict.fatal_findings))
-    rollout.add(pod_template_field,
-                describe_start_failure(reason, workload, "correct that file",
-                                       "give that ConfigMap and the output of helm template to "
-                                       "tempo-admission check"),
-                {Evidence::workload});
+    report_start_failure(rollout, reason, workload,
+                         "correct that file; for the cause, give that ConfigMap and the output of "
+                         "helm template to tempo-admission check",
+                         {Evidence::workload});
 }
 
 void judge_workload(Rollout& rollout) {

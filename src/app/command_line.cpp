@@ -152,11 +152,11 @@ std::string is_version(const std::string& text) {
   return version ? std::string() : version.error().message;
 }
 
-std::string is_known_version(const std::string& text) {
+std::string is_supported_version(const std::string& text) {
   const auto version = tempo::parse_version(text);
-  if (!version || version->fit == tempo::ParsedVersion::Fit::known) return is_version(text);
-  return "Tempo " + text + " is not known here; the newest known one is " +
-         std::string(to_string(tempo::known_versions.back()));
+  if (!version || version->fit != tempo::Fit::older) return is_version(text);
+  return "Tempo " + text + " is not known here; the oldest known one is " +
+         std::string(to_string(tempo::known_versions.front()));
 }
 
 // The files are judged for the new version. What runs now is --tempo-version, else what labels and
@@ -170,7 +170,7 @@ void add_upgrade(CLI::App& sub, ReportCommand& check, const std::string& exclude
       },
       "Print what an upgrade to this version of Tempo breaks and changes, and what can be fixed "
       "for you")
-      ->check(is_known_version)
+      ->check(is_supported_version)
       ->excludes(sub.get_option(excluded));
 }
 
@@ -184,12 +184,15 @@ void judge_for_upgrade(ReportCommand& check) {
   if (!check.plans_upgrade) return;
   require_format_of_page("--upgrade", check.format);
   const auto& now = check.policy.tempo_version;
-  auto before = now ? now->version : minor_of(check.upgrade_to.version);
-  if (!now && before != tempo::known_versions.front())
+  const tempo::ParsedVersion& goal = check.upgrade_to;
+  auto before = now ? now->version : minor_of(goal.version);
+  if (!now && !is_of_unknown_minor(goal.fit) && before != tempo::known_versions.front())
     before = *(std::ranges::find(tempo::known_versions, before) - 1);
-  if (before >= check.upgrade_to.version)
+  const tempo::Release running =
+      now ? now->release : tempo::parse_version(exact_name(before))->release;
+  if (running >= goal.release)
     throw CLI::ValidationError(
-        "--upgrade", "must be newer than the Tempo that runs now (" + exact_name(before) + ")");
+        "--upgrade", "must be newer than the Tempo that runs now (" + to_string(running) + ")");
   check.options.tempo.upgraded_from = before;
   check.options.tempo.max_findings = tempo::no_findings_cap;
   check.options.names_running_version = now.has_value();

@@ -55,7 +55,7 @@ std::vector<std::string> version_warnings(const PolicyChoice& choice) {
   const bool is_of_flag = named && *named == *choice.tempo_version;
   if (const auto remark = tempo::remark_if_later(*choice.tempo_version))
     return {(is_of_flag ? flag : "the Tempo of --upgrade is ") + *remark};
-  if (choice.tempo_version->fit != tempo::ParsedVersion::Fit::older) return {};
+  if (choice.tempo_version->fit != tempo::Fit::older) return {};
   return {flag + "older than any known version; checking as " +
           std::string(to_string(choice.tempo_version->version))};
 }

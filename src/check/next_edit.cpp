@@ -40,7 +40,7 @@ using enum policy::Mode;
 // is unchanged.
 bool refuses_edit_if_enforced(const policy::Finding& finding) {
   return !finding.evidence.has(policy::Evidence::unlabelled) &&
-         (denies_if_enforced(finding) || finding.what.counts_as_stopping());
+         (denies_if_enforced(finding) || finding.what.stops_tempo());
 }
 
 bool has_blocking_finding_in_mode(const policy::Decision& decision, policy::Mode enforced) {
@@ -72,7 +72,7 @@ void record_blocked_edits(policy::Decision edit_decision, const policy::Policy& 
                                                 &policy::FileVerdict::kind) > 0;
   for (policy::Finding& finding : edit_decision.findings) {
     if (!refuses_edit_if_enforced(finding)) continue;
-    const bool blocks_one_tenant = has_overrides && !finding.what.counts_as_stopping() &&
+    const bool blocks_one_tenant = has_overrides && !finding.what.stops_tempo() &&
                                    rule_tolerates_preexisting_errors(policy, finding);
     std::string tenant = blocks_one_tenant ? finding.what.tenant_name : "";
     tempo::redact(tenant);

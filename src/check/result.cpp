@@ -32,7 +32,7 @@ std::map<std::string, std::string> annotations_in(const std::vector<kube::PatchO
 }
 
 bool keeps_tempo_from_starting(const Diagnostic& problem) {
-  return problem.tempo_rejects || problem.is_named_mistake || problem.tempo_fatal == Fatal::load ||
+  return problem.tempo_rejects || problem.tempo_fatal == Fatal::load ||
          problem.tempo_fatal == Fatal::start || problem.code == code::scan_missing_file.code;
 }
 

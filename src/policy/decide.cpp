@@ -16,12 +16,15 @@
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
 #include "policy/verdict/excuses.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/kube/deletion.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/helm_releases.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/planned_write.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -71,6 +74,22 @@ ReviewResult judge(const Review& review) {
   return result;
 }
 
+// Gives each error that a suppression can lift that suppression. The user of a command can name a
+// missing version instead, so gets it only for a later release.
+void offer_lifts(const Question& question, Decision& decision) {
+  if (question.terms.asker == Asker::command && !is_later(decision.tempo_fit)) return;
+  const kube::AdmissionRequest& request = question.request;
+  for (Finding& finding : decision.findings) {
+    const Diagnostic& problem = finding.what;
+    if (problem.lift != Lift::possible || problem.severity != Severity::error ||
+        !finding.loss.confirmation.empty())
+      continue;
+    finding.loss.confirmation = suppression_to_lift(
+        problem.code, question.holder.has_namespace ? request.namespace_name : "",
+        request.is_core("Secret") ? "" : path_without_tenant(problem));
+  }
+}
+
 }  // namespace
 
 Decision decide(const Policy& policy, const Question& question) {
@@ -89,12 +108,14 @@ Decision decide(const Policy& policy, const Question& question) {
   if (question.holder.is_known_to_be_read_by_tempo())
     review.rules = rules = rules_for_holder(model, question);
   Decision decision = conclude(policy, judge(review));
+  offer_lifts(question, decision);
   if (is_object) answer(policy, question, decision);
   return decision;
 }
 
 Decision concluded(const Policy& policy, const Question& question, ReviewResult found) {
   Decision decision = conclude(policy, std::move(found));
+  offer_lifts(question, decision);
   answer(policy, question, decision);
   return decision;
 }

@@ -113,7 +113,9 @@ class ParsedSetup {
       files.missing_config_reason = stage_ == Stage::running
                                         ? "the earlier tempo.yaml cannot be read"
                                         : "tempo.yaml cannot be read";
-    return collect_retention_and_storage(std::move(files), setup);
+    RetentionAndStorage state = collect_retention_and_storage(std::move(files), setup);
+    state.is_of_unknown_major = parse_options_.fit == tempo::Fit::later_major;
+    return state;
   }
 
  private:

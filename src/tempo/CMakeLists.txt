@@ -17,7 +17,6 @@ add_room(tempo
     config/rules/config_rule.cpp
     config/rules/default_limit_rules.cpp
     config/rules/fatal_defaults.cpp
-    config/rules/release_rules.cpp
     config/rules/storage_rules.cpp
     config/running/directories.cpp
     config/running/flags.cpp

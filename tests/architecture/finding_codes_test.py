@@ -7,6 +7,7 @@ from rooms import ROOT, sources, without_comments
 
 CODE = r"[a-z]+(?:-[a-z]+)*/[a-z0-9]+(?:-[a-z0-9]+)*"
 NOT_A_CODE = {"application", "text"}  # media types
+RETIRED = {"config/leaving-field"}  # Stored policies may name these, so the loader spells them.
 ROWS = ROOT / "include/tempo_admission/catalog/findings.inc"
 
 
@@ -47,7 +48,8 @@ class FindingCodes(unittest.TestCase):
     def test_nothing_else_spells_a_code(self):
         rooms = {code.split("/")[0] for code in self.declared}
         spelled = {code: path for code, path in self.spelled.items() if code.split("/")[0] in rooms}
-        self.assertEqual({}, spelled)
+        self.assertEqual(RETIRED, set(spelled), spelled)
+        self.assertEqual(set(), RETIRED & set(self.declared))
 
     def test_no_page_mentions_a_code_that_does_not_exist(self):
         prefixes = {code.split("/")[0] for code in self.declared}

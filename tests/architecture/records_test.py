@@ -34,9 +34,6 @@ class MissingReleases(InFolder):
                               "chart tempo-distributed: not recorded: 90.0.0"]),
                          self.ask(["v9.10.0", "v9.2.0", "v2.9.40"], ["tempo-2.2.40", "tempo-distributed-90.0.0"]))
 
-    def test_the_tag_of_a_release_that_was_recorded_from_the_main_branch_is_reported(self):
-        self.assertEqual((1, ["Tempo: recorded from the main branch, not from the tag: 3.1.0"]), self.ask(["v3.1.0"]))
-
     def test_a_repository_without_a_release_is_an_error(self):
         self.assertEqual((2, []), self.ask(["release-1"]))
 

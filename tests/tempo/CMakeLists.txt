@@ -16,7 +16,6 @@ add_room_test(tempo
     config/rules/config_rule_test.cpp
     config/rules/default_limit_rules_test.cpp
     config/rules/fatal_defaults_test.cpp
-    config/rules/release_rules_test.cpp
     config/rules/storage_rules_test.cpp
     config/start/start_caches_test.cpp
     config/start/start_endpoints_test.cpp

@@ -1,6 +1,5 @@
 // Would Tempo load this file? Compares our answers with those of the real loaders of Tempo 2.4.2,
-// 2.5.0, 2.6.1, 2.7.2, 2.8.4, 2.9.0, 2.10.5, 3.0.3 and the main branch before 3.1 for
-// thousands of files.
+// 2.5.0, 2.6.1, 2.7.2, 2.8.4, 2.9.0, 2.10.5, 3.0.3 and 3.1.2 for thousands of files.
 #include <gtest/gtest.h>
 
 #include <algorithm>

@@ -22,8 +22,7 @@ FileResult judged(const FindingExample& example) {
   if (const auto version = option(example, "version"); !version.empty()) {
     const auto parsed = parse_version(version);
     settings.version = parsed->version;
-    settings.is_newer = parsed->fit == ParsedVersion::Fit::newer;
-    settings.is_older = parsed->fit == ParsedVersion::Fit::older;
+    settings.fit = parsed->fit;
   }
   if (const auto before = option(example, "upgrade-from"); !before.empty())
     settings.upgraded_from = parse_version(before)->version;

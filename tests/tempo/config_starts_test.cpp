@@ -1,4 +1,4 @@
-// Real Tempos 2.10.8 and 3.0.3, started as single binaries with one odd value at a time that their
+// Real Tempos 2.10.8, 3.0.3 and 3.1.2, started with one odd value at a time that their
 // loaders take: what they did not start with is an error here, and nothing else is.
 #include <gtest/gtest.h>
 
@@ -38,19 +38,26 @@ json to_json(yaml::GoNode node) {
 
 // Numbers in lists were recorded as strings.
 json value_in(const json& value) {
-  if (!value.is_array() || value.front() == "bogus") return value;
+  if (!value.is_array() || value.front() == "bogus" || !value.front().is_string()) return value;
   json numbers = json::array();
   for (const std::string item : value) numbers.push_back(item == "nan" ? 0.0 : std::stod(item));
   return numbers;
 }
 
-// The base with the value at its path. JSON is YAML.
-std::string file_with(json base, const std::string& path, const json& value) {
+// The base with the value at its path.
+json with_value(json base, const std::string& path, const json& value) {
   json* at = &base;
   std::istringstream names(path);
   for (std::string name; std::getline(names, name, '.');) at = &(*at)[name];
   *at = value_in(value);
-  return base.dump();
+  return base;
+}
+
+// `with` has the further settings that make a rule apply. JSON is YAML.
+std::string file_with(json base, const json& recorded) {
+  const json settings = recorded.value("with", json::object());
+  for (const auto& [path, value] : settings.items()) base = with_value(base, path, value);
+  return with_value(base, recorded.at("path"), recorded.at("value")).dump();
 }
 
 // A file that the recording machine did not have, and a crowd of workers that Tempo did not
@@ -74,7 +81,7 @@ TEST(ConfigStarts, AreTempos) {
     if (rests_on_the_machine(recorded)) continue;
     ConfigSettings settings;
     settings.version = parse_version(recorded.at("version").get<std::string>())->version;
-    const auto text = file_with(base, recorded.at("path"), recorded.at("value"));
+    const auto text = file_with(base, recorded);
     const auto judgement = judge_config(text, settings);
     const bool starts = recorded.at("result") == "starts";
     dead += starts ? 0 : 1;
@@ -82,7 +89,7 @@ TEST(ConfigStarts, AreTempos) {
     EXPECT_EQ(judgement.tempo_runs, starts) << recorded.dump();
     EXPECT_EQ(does_not_start(judgement), !starts) << recorded.dump();
   }
-  EXPECT_GT(dead, 90U);
+  EXPECT_GT(dead, 180U);
 }
 
 TEST(ConfigStarts, OfTheBaseItselfSucceed) {

@@ -35,10 +35,10 @@ std::size_t number_option(const FindingExample& example, const std::string& name
 
 OverridesSettings settings_of(const FindingExample& example) {
   OverridesSettings settings;
-  if (const auto version = option(example, "version"); !version.empty())
-    settings.version = parse_version(version)->version;
-  settings.is_newer = option(example, "version") == "99.0";
-  settings.is_older = option(example, "version") == "2.3";
+  if (const auto parsed = parse_version(option(example, "version"))) {
+    settings.version = parsed->version;
+    settings.fit = parsed->fit;
+  }
   if (const auto factor = option(example, "replication-factor"); !factor.empty())
     settings.replication_factor = std::stoi(factor);
   settings.expand_env = has_flag(example, "expand-env");

@@ -44,8 +44,7 @@ std::string verdict_of(const nlohmann::json& recorded, Version version) {
 
 bool counts_as_loaded(const nlohmann::json& recorded, Version version) {
   const std::string verdict = verdict_of(recorded, version);
-  return verdict == "accept" ||
-         (!is_confirmed(version) && verdict.starts_with("reject: remote write queue"));
+  return verdict == "accept" || verdict.starts_with("reject: remote write queue");
 }
 
 std::string file_of(const nlohmann::json& recorded) {

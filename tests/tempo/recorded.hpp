@@ -17,7 +17,7 @@ namespace tempo_admission::tempo {
 // that of its minor.
 [[nodiscard]] std::string verdict_of(const nlohmann::json& recorded, Version version);
 
-// True if Tempo accepted the file, or if only its main branch is known to refuse it.
+// True if Tempo accepted the file. Its check of a remote-write queue counts as a part of the start.
 [[nodiscard]] bool counts_as_loaded(const nlohmann::json& recorded, Version version);
 
 // The file of a recorded case: `yaml`, or `yaml_base64` if it is not valid UTF-8.

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <array>
-#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -66,6 +65,10 @@ enum class Cause : unsigned char {
   not_allowed,  // not one of the allowed values
   caller        // whoever makes the change may not
 };
+
+// An error may rest on records that do not cover the Tempo that runs. A suppression for the error's
+// path can then lift it: the file is read on as if Tempo accepted that key or value.
+enum class Lift : std::uint8_t { impossible, possible, applied };
 
 // The tenant index of a finding that does not belong to one tenant.
 inline constexpr std::uint32_t no_tenant = 0xFFFFFFFF;
@@ -145,9 +148,7 @@ struct Diagnostic {
   // What the policy's author says about the broken rule or limit.
   std::vector<std::string> reasons = {};
   Impact impact = Impact::ordinary;
-  // It is an unknown field that a mistake explains, for a Tempo whose records may lack a few
-  // fields. A policy that lowers its severity takes this mark away.
-  bool is_named_mistake = false;
+  Lift lift = Lift::impossible;
   bool states_consequence = false;  // the message says that Tempo would crash or not start
   bool advises_scan = false;        // the hint only sends the reader to `scan`
   bool names_tenant = false;        // the first clause of the message has the name of its tenant
@@ -159,8 +160,6 @@ struct Diagnostic {
   // True if Tempo rejects the file or exits; no policy may lower such a finding and no cap may hide
   // it.
   [[nodiscard]] bool stops_tempo() const { return tempo_rejects || tempo_fatal != Fatal::never; }
-  // Verdicts treat a named mistake in the same way, although a policy can overrule that one.
-  [[nodiscard]] bool counts_as_stopping() const { return stops_tempo() || is_named_mistake; }
   [[nodiscard]] bool is_minor() const {
     return severity == Severity::warning && impact == Impact::minor;
   }
@@ -199,7 +198,6 @@ void lower_to_warning(Finding& finding) {
   finding.severity = Severity::warning;
   finding.tempo_rejects = false;
   finding.tempo_fatal = Fatal::never;
-  if constexpr (std::same_as<Finding, Diagnostic>) finding.is_named_mistake = false;
 }
 
 // For a finding that rests on something which is not known.

@@ -74,7 +74,7 @@ inline constexpr auto members_of<Diagnostic> = std::tuple{
     Member{&Diagnostic::is_of_some_versions, Content::fact},
     Member{&Diagnostic::reasons, Content::reason},
     Member{&Diagnostic::impact, Content::fact},
-    Member{&Diagnostic::is_named_mistake, Content::fact},
+    Member{&Diagnostic::lift, Content::fact},
     Member{&Diagnostic::states_consequence, Content::verbatim},
     Member{&Diagnostic::advises_scan, Content::verbatim},
     Member{&Diagnostic::names_tenant, Content::verbatim},

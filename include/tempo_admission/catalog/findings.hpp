@@ -38,6 +38,14 @@ enum class Effect : unsigned char {
   return effect == Effect::warning ? Severity::warning : Severity::error;
 }
 
+// The kind of unknown name that a finding reports, if a later release of Tempo may have added it.
+enum class NewName : unsigned char {
+  none,
+  value,  // It is a flag, or a value from a fixed list.
+  field,
+  section  // It is a key directly below a tenant, or beside `overrides`.
+};
+
 struct FindingInfo {
   std::string_view code;  // "overrides/unknown-field": never renamed, its meaning never changes
   Effect effect = Effect::error;
@@ -57,12 +65,10 @@ struct FindingInfo {
   bool is_about_container = false;  // its place is a flag or a probe, and in none of Tempo's files
   // Spans or queries may fail, so the warning is repeated whenever pods roll for a new tempo.yaml.
   bool may_disrupt = false;
-  // It is about the shape of the file, as all of yaml/ and env/ are, and so holds for a Tempo that
-  // is newer than the records. A rule about values may have been relaxed there.
-  bool is_about_shape = false;
   // Whether it can be about one tenant, if the other codes with its prefix differ in that.
   std::optional<bool> may_have_tenant = std::nullopt;
   Impact impact = Impact::ordinary;  // A rule sets another one where the case decides.
+  NewName new_name = NewName::none;  // Only a rule sets it.
 
   // Tempo refuses the file or crashes: always an error, whatever a policy says.
   [[nodiscard]] constexpr bool stops_tempo() const {
@@ -82,6 +88,15 @@ namespace code {
 [[nodiscard]] constexpr bool is_newer_field(std::string_view finding_code) {
   return finding_code == code::config_newer_field.code ||
          finding_code == code::overrides_newer_field.code;
+}
+
+// Returns whether the finding rests on the records of Tempo's releases, so that a release which
+// they do not cover may accept the file. Errors of YAML and empty tenants hold for every release.
+[[nodiscard]] constexpr bool rests_on_records(const FindingInfo& info) {
+  if (!info.stops_tempo()) return is_newer_field(info.code);
+  return info.cause != Cause::duplicate && info.code != code::overrides_null_tenant.code &&
+         (info.code.starts_with("config/") || info.code.starts_with("overrides/") ||
+          info.code.starts_with("manifest/"));
 }
 
 // Every row, in the order of the file.

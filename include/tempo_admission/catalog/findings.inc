@@ -39,24 +39,21 @@ FINDING(env_yaml_syntax, "env/yaml-syntax", error,
 FINDING(env_whole_tenant, "env/whole-tenant", error,
         "a reference in place of a whole tenant: if it expands to nothing, running pods crash")
 
-FINDING(overrides_unknown_field, "overrides/unknown-field", refused, "an unknown field",
-        .is_about_shape = true)
+FINDING(overrides_unknown_field, "overrides/unknown-field", refused, "an unknown field")
 FINDING(overrides_field_of_other_version, "overrides/field-of-other-version", refused,
-        "a field that only another version of Tempo has", .is_about_shape = true)
+        "a field that only another version of Tempo has")
 FINDING(overrides_misplaced_field, "overrides/misplaced-field", refused,
-        "a field in the wrong section", .is_about_shape = true)
-FINDING(overrides_foreign_field, "overrides/foreign-field", refused, "a limit of Loki or Mimir",
-        .is_about_shape = true)
-FINDING(overrides_wrong_type, "overrides/wrong-type", refused, "a value of the wrong type",
-        .is_about_shape = true)
+        "a field in the wrong section")
+FINDING(overrides_foreign_field, "overrides/foreign-field", refused, "a limit of Loki or Mimir")
+FINDING(overrides_wrong_type, "overrides/wrong-type", refused, "a value of the wrong type")
 FINDING(overrides_duplicate_key, "overrides/duplicate-key", refused, "a duplicate key in a mapping",
-        .cause = Cause::duplicate, .is_about_shape = true)
+        .cause = Cause::duplicate)
 FINDING(overrides_null_tenant, "overrides/null-tenant", fatal_load,
-        "an empty tenant: running pods crash when they reload the file", .is_about_shape = true)
+        "an empty tenant: running pods crash when they reload the file")
 FINDING(overrides_legacy_format, "overrides/legacy-format", refused,
-        "the flat format, in a version of Tempo that refuses it", .is_about_shape = true)
+        "the flat format, in a version of Tempo that refuses it")
 FINDING(overrides_mixed_formats, "overrides/mixed-formats", refused,
-        "the flat and the scoped format in one file", .is_about_shape = true)
+        "the flat and the scoped format in one file")
 FINDING(overrides_histogram_mode, "overrides/histogram-mode", refused, "an unknown histogram mode")
 FINDING(overrides_span_name_sanitization, "overrides/span-name-sanitization", refused,
         "an unknown span name sanitization mode")
@@ -74,7 +71,7 @@ FINDING(overrides_fatal_value, "overrides/fatal-value", fatal_later,
         "a value that crashes Tempo when it is used")
 FINDING(overrides_newer_field, "overrides/newer-field", warning,
         "a field that the version checked does not have, and this Tempo may be newer",
-        .otherwise = "error for 3.1.0 and 3.1.1, if a mistake explains it, or it is a section")
+        .otherwise = "error for an unknown patch, directly below a tenant, or beside `overrides`")
 FINDING(overrides_older_field, "overrides/older-field", warning,
         "a field that no version known here has, and this Tempo is older than those")
 FINDING(overrides_no_rate_limit, "overrides/no-rate-limit", warning,
@@ -143,16 +140,14 @@ FINDING(overrides_apply_limit, "overrides/apply-limit", warning,
 FINDING(overrides_configmap_limit, "overrides/configmap-limit", warning,
         "close to the 1 MiB that a ConfigMap can hold", .may_have_tenant = false)
 
-FINDING(config_unknown_field, "config/unknown-field", refused, "an unknown field in tempo.yaml",
-        .is_about_shape = true)
-FINDING(config_wrong_type, "config/wrong-type", refused, "a value of the wrong type in tempo.yaml",
-        .is_about_shape = true)
+FINDING(config_unknown_field, "config/unknown-field", refused, "an unknown field in tempo.yaml")
+FINDING(config_wrong_type, "config/wrong-type", refused, "a value of the wrong type in tempo.yaml")
 FINDING(config_duplicate_key, "config/duplicate-key", refused, "a duplicate key in tempo.yaml",
-        .cause = Cause::duplicate, .is_about_shape = true)
+        .cause = Cause::duplicate)
 FINDING(config_invalid_block, "config/invalid-block", refused, "fields of tempo.yaml that conflict")
 FINDING(config_dies_on_null, "config/dies-on-null", fatal_load,
         "a null that crashes Tempo while it loads tempo.yaml",
-        .is_about_absence = true, .is_about_shape = true)
+        .is_about_absence = true)
 FINDING(config_dedicated_column, "config/dedicated-column", fatal_start,
         "a dedicated column in storage.trace with an unknown name, type or scope")
 FINDING(config_interval, "config/interval", fatal_start,
@@ -169,12 +164,12 @@ FINDING(config_empty_value, "config/empty-value", fatal_start,
         .is_about_absence = true)
 FINDING(config_legacy_overrides_disabled, "config/legacy-overrides-disabled", fatal_start,
         "overrides in the flat format, with which Tempo 3.0 does not start",
-        .cause = Cause::forbidden, .is_about_shape = true)
+        .cause = Cause::forbidden)
 FINDING(config_endpoint, "config/endpoint", fatal_start,
         "an S3 endpoint or a listen address in a form that Tempo cannot use")
 FINDING(config_newer_field, "config/newer-field", warning,
         "a field that the version checked does not have, and this Tempo may be newer",
-        .otherwise = "error for 3.1.0 and 3.1.1, if a mistake explains it")
+        .otherwise = "error for an unknown patch")
 FINDING(config_older_field, "config/older-field", warning,
         "a field that no version known here has, and this Tempo is older than those")
 FINDING(config_not_open_source, "config/not-open-source", warning,
@@ -224,8 +219,6 @@ FINDING(config_legacy_overrides, "config/legacy-overrides", warning,
         "overrides in the deprecated legacy format")
 FINDING(config_too_many_dedicated_columns, "config/too-many-dedicated-columns", warning,
         "more dedicated columns in storage.trace than Tempo stores")
-FINDING(config_leaving_field, "config/leaving-field", warning,
-        "a field that Tempo's main branch has removed, so that this release may refuse it")
 FINDING(config_changed_default, "config/changed-default", warning,
         "`check --upgrade`: the new version has another default, and the file sets nothing")
 FINDING(config_fatal_default, "config/fatal-default", warning,
@@ -421,7 +414,7 @@ FINDING(configmap_not_read, "configmap/not-read", warning,
 FINDING(tempo_version_older, "tempo/version-older", warning,
         "the version label is older than any known version; the oldest known is used")
 FINDING(tempo_version_newer, "tempo/version-newer", warning,
-        "this Tempo is, or may be, newer than the known releases; the last one before it is used")
+        "this Tempo is, or may be, of a newer version than the known ones; the last one is used")
 FINDING(tempo_version_unreadable, "tempo/version-unreadable", warning,
         "the version label is not a version, and is ignored; or the image is not pinned")
 FINDING(tempo_version_not_allowed, "tempo/version-not-allowed", error,

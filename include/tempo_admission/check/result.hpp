@@ -138,7 +138,7 @@ struct CheckResult {
   std::optional<tempo::Version> upgraded_from = {};
   // If the running Tempo is a release that this program does not support, its version, such as
   // "2.3". `upgraded_from` is then only an approximation.
-  std::string older_release = {};
+  std::string unrecorded_release = {};
   // If Tempo's version is unknown, the versions that are known to load the files.
   tempo::VersionSet loaded_by = {};
   std::vector<ReportedFinding> findings;

@@ -48,15 +48,10 @@ struct ChosenVersion {
   // it unchanged, the finding in `doubt` is not new.
   std::string doubted = {};
 
-  // True if the release that really runs is newer, or older, than every minor version that this
-  // program knows. For example, release 2.3.1 is checked as `version` 2.4, and sets `is_older`.
-  bool is_newer = false;
-  bool is_older = false;
-  // Why the running release may have more fields than `version` although its minor version is
-  // known, for example because it is a later patch release. Otherwise `no`.
-  tempo::Later later = tempo::Later::no;
-  // True if this program may not know the release's minor version: `is_newer` or `is_older` is set,
-  // or the label is vague, like "latest". No automatic fix is offered for such a release.
+  // How the release that really runs relates to `version`.
+  tempo::Fit fit = tempo::Fit::exact;
+  // True if this program may not know the release's minor version, as with 2.3, 9.0 or the label
+  // "latest". No automatic fix is offered for such a release.
   bool is_foreign = false;
 
   // The user's tempo.yaml sets enable_legacy_overrides. Together with the version, that setting
@@ -65,18 +60,12 @@ struct ChosenVersion {
 
   // Returns this choice as options for the parsers of Tempo's files, without any of Tempo's flags.
   [[nodiscard]] tempo::TempoProcess process() const {
-    return {.version = version,
-            .is_newer = is_newer,
-            .is_older = is_older,
-            .later = later,
-            .extensions = {},
-            .yaml = {}};
+    return {.version = version, .fit = fit, .extensions = {}, .yaml = {}};
   }
 
   // Returns whether a tempo.yaml gets the same verdict under both choices.
   [[nodiscard]] bool is_same_release(const ChosenVersion& other) const {
-    return version == other.version && other_versions == other.other_versions &&
-           is_newer == other.is_newer && is_older == other.is_older && later == other.later;
+    return version == other.version && other_versions == other.other_versions && fit == other.fit;
   }
   // Returns whether both tempo.yaml and the overrides file get the same verdict under both choices.
   [[nodiscard]] bool is_same(const ChosenVersion& other) const {

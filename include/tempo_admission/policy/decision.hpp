@@ -53,7 +53,8 @@ struct BrokenLimit {
   std::string reason;
 };
 
-// The members of a Finding that only a loss of traces has.
+// The members of a Finding that only a loss of traces has. An error that a suppression can lift has
+// a `confirmation` too.
 struct LossDetails {
   // The entry for the policy's suppressions, and the same for the owners' ConfigMap, which is empty
   // if it has no such form.
@@ -92,7 +93,15 @@ struct Finding {
   AnnotationDetails annotation = {};
 };
 
-inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions";
+// Returns `advice`, followed by the clause that introduces the finding's confirmation, if any.
+[[nodiscard]] inline std::string or_confirm(std::string advice, const Finding& finding) {
+  if (finding.loss.confirmation.empty()) return advice;
+  if (finding.what.lift != Lift::possible)
+    return advice + "; or confirm the change in the policy's suppressions";
+  if (!advice.empty())
+    advice += advice.find('\n') != advice.npos ? "\n" : advice.ends_with('?') ? " " : "; ";
+  return advice + "if your Tempo accepts this, confirm that in the policy's suppressions";
+}
 
 inline constexpr const char* note_on_improvement =
     "this is only a warning, because the edit improves the tenant";
@@ -104,8 +113,9 @@ inline constexpr std::string_view pod_template_key = "spec.template";
 [[nodiscard]] inline std::string hint_of(const Finding& finding) {
   std::string hint = hint_with_reasons(finding.what);
   if (!finding.rule_to_add.empty()) return hint + ":\n" + finding.rule_to_add;
-  if (hint.empty() || finding.loss.confirmation.empty()) return hint;
-  return hint + or_confirm + ":\n" + finding.loss.confirmation;
+  const bool has_offer = !hint.empty() || finding.what.lift == Lift::possible;
+  if (!has_offer || finding.loss.confirmation.empty()) return hint;
+  return or_confirm(hint, finding) + ":\n" + finding.loss.confirmation;
 }
 
 // What a finding does, once FindingCollector has weighed it. A suppressed one does nothing.
@@ -217,6 +227,7 @@ struct ReviewResult {
   std::vector<FileVerdict> files;     // the same for each kind of file that Tempo reads
   std::optional<tempo::Version> tempo_version;  // the version it was judged for
   VersionSource tempo_version_from = VersionSource::fallback;
+  tempo::Fit tempo_fit = tempo::Fit::exact;  // of the release that runs, to `tempo_version`
   tempo::VersionSet loaded_by;      // if that is unknown: the versions known to load the files
   bool depends_on_version = false;  // something stops this Tempo that would not stop another
   bool is_of_copy = false;          // a preflight copy or a planned write, which no Tempo reads

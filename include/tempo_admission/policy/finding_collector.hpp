@@ -5,7 +5,8 @@
 //    error only warns if the stored object already had the same error.
 //
 // A finding also has a mode. Only an error in enforce mode refuses a write. A problem that stops
-// Tempo is always an error, regardless of severities and suppressions.
+// Tempo is always an error, regardless of severities and suppressions. If a suppression lifts an
+// error (see `Lift`), it reaches the collector as a warning.
 #pragma once
 
 #include <chrono>
@@ -21,6 +22,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/tempo/findings.hpp"
+#include "tempo_admission/tempo/settings.hpp"
 
 namespace tempo_admission::policy {
 
@@ -44,6 +46,9 @@ struct Handling {
   // No other suppression can turn off a finding about lost traces.
   const Suppression* confirmation = nullptr;
 };
+
+// Returns "ingestion.rate_limit_bytes" for the path "shop.ingestion.rate_limit_bytes".
+[[nodiscard]] std::string_view path_without_tenant(const Diagnostic& problem);
 
 // A collector adds findings to a result, which is any struct with the members `findings`,
 // `suppressed` and `suppressed_count`.
@@ -116,10 +121,8 @@ class FindingCollector {
   [[nodiscard]] bool is_error(const FindingInfo& info) const;
   // Returns whether the policy's `severity` setting has an entry for the problem's code.
   [[nodiscard]] bool has_severity_override(const Diagnostic& problem) const;
-  // Returns whether an unknown field must be treated as a mistake, rather than as a field of a
-  // newer Tempo. That needs a recognized cause such as a typo (`is_named_mistake`), and a policy
-  // that has not lowered the finding to a warning.
-  [[nodiscard]] bool is_upheld_mistake(const Diagnostic& problem) const;
+  // Returns the test by which Tempo's files are read on past the errors that the policy lifts.
+  [[nodiscard]] tempo::IsLifted lifts() const;
   // Returns whether the code is an error, and is not suppressed for the tenant's field at `path`.
   [[nodiscard]] bool is_error_for(const FindingInfo& info, std::string_view tenant,
                                   std::string_view path = {}) const;

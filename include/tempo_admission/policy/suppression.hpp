@@ -10,6 +10,7 @@
 #include <string_view>
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/tempo/settings.hpp"
 
 namespace tempo_admission::policy {
 
@@ -34,6 +35,8 @@ struct Suppression {
   std::string config_map = {};  // no review of another ConfigMap is confirmed; empty: any
   std::string release = {};     // no review of another release's object is; empty: any
 
+  bool may_lift = false;  // It has a path, and its code rests on the records of Tempo's releases.
+
   // One with a last day has expired if the time is unknown.
   [[nodiscard]] bool has_expired(std::optional<std::chrono::sys_seconds> now) const;
 };
@@ -45,6 +48,18 @@ struct Concern {
   std::string_view path = {};  // without the tenant
   std::string_view namespace_name = {};
 };
+
+// Returns the entry for the policy's suppressions that lifts an error. Without a `path`, it returns
+// only the form of such an entry, for a reader who may not learn the path.
+[[nodiscard]] std::string suppression_to_lift(std::string_view code,
+                                              std::string_view namespace_name,
+                                              std::string_view path = {});
+
+// Returns the test for the suppressions that lift errors in this namespace today. Without a
+// namespace, it covers all that apply anywhere or at any time, and so must not decide a write.
+[[nodiscard]] tempo::IsLifted lifts_among(const std::vector<Suppression>& all,
+                                          std::optional<std::string_view> namespace_name = {},
+                                          std::optional<std::chrono::sys_seconds> now = {});
 
 // In policy order.
 [[nodiscard]] const std::vector<Suppression>& suppressions(const Policy& policy);

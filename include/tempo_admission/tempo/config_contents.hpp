@@ -28,7 +28,7 @@ struct PlainCredential {
 
 struct ConfigContents {
   Version version = default_version;  // that reads the file in this way
-  bool is_decoded = false;            // that version knows every field, and takes every value
+  bool is_decoded = false;            // no field or value is known to make this Tempo refuse it
   bool is_beyond_limits = false;      // it was not parsed to its end, so nothing is listed
   // What the file sets, by path ("storage.trace.backend"), in the order of Tempo's own fields. Old
   // flat overrides have the paths of the scoped ones. Lists of blocks, maps and what is in them are

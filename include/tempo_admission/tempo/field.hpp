@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -24,10 +25,22 @@ struct FieldValue {
   bool is_map = false;
   // Tempo replaces ${NAME} in it before it decodes the file: the value is unknown here.
   bool has_placeholder = false;
+  // It has the wrong type for all known releases, and a suppression has lifted that error.
+  bool is_lifted = false;
   std::string
       text;  // for display: durations as written, numbers canonical; list items are joined by ","
   Position position;  // of the value
 };
+
+// Returns a value of which only `identity` is known, to tell whether it changes. It is within no
+// bound, because a string cannot be compared with a number.
+[[nodiscard]] inline FieldValue lifted_value(std::string identity, Position position) {
+  return {.value = std::move(identity),
+          .secret = true,
+          .is_lifted = true,
+          .text = "a value that this program cannot read",
+          .position = position};
+}
 
 // One field that a tenant sets.
 struct Field {

@@ -20,6 +20,7 @@ struct UnlistedFinding {
   Severity severity = Severity::warning;
   bool tempo_rejects = false;
   Fatal tempo_fatal = Fatal::never;
+  Lift lift = Lift::impossible;
   bool is_repeat = false;  // of a listed finding, by an alias: it is not counted again
 
   // As Diagnostic::stops_tempo().

@@ -8,8 +8,9 @@
 
 namespace tempo_admission::tempo {
 
-// Returns a remark for the user if the Tempo release is newer than those that this program knows,
-// and otherwise nullopt. An example is "newer than any known patch; checking as 3.0.3, so ...".
+// Returns a remark such as "newer than any known version; checking as 3.1.2, so ...". Returns
+// nullopt for a release of a known minor version, because even an unknown patch is judged as
+// strictly.
 [[nodiscard]] std::optional<std::string> remark_if_later(const ParsedVersion& release);
 
 }  // namespace tempo_admission::tempo

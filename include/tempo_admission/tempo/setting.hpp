@@ -13,6 +13,7 @@
 namespace tempo_admission::tempo {
 
 inline constexpr const char* unreadable_value = "Tempo cannot read the value";
+inline constexpr const char* lifted_unreadable_value = "this program cannot read the value";
 
 struct Setting {
   // `unset` means Go's zero value, which a tenant's entry gets for a field that it omits.
@@ -38,6 +39,7 @@ struct Setting {
   const Text* layer = nullptr;  // the file that sets the value, if the caller supplied it
 
   [[nodiscard]] bool is_known() const { return missing.empty(); }
+  [[nodiscard]] bool is_lifted() const { return missing == lifted_unreadable_value; }
   [[nodiscard]] bool is_on() const { return is_known() && number != 0; }
   [[nodiscard]] bool may_be_on() const { return !is_known() || number != 0; }
   [[nodiscard]] bool is_same(const Setting& other) const {

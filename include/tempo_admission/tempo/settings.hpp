@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tempo_admission/base/tempo_container.hpp"
@@ -14,15 +16,16 @@ namespace tempo_admission::tempo {
 
 class ParseCache;
 
+// Returns whether a suppression covers an error. `path` does not include the tenant.
+using IsLifted =
+    std::function<bool(std::string_view code, std::string_view tenant, std::string_view path)>;
+
 // The Tempo that reads a file, and the limits of our own reading. Defaults are Tempo's own where
 // Tempo has the setting.
 struct TempoProcess {
   Version version = default_version;
-  // The release is newer than `version`, the last known one before it: a field that is not known
-  // here may be one of its own.
-  bool is_newer = false;
-  bool is_older = false;  // than `version`, the oldest known one: the same holds
-  Later later = Later::no;
+  Fit fit = Fit::exact;
+  IsLifted is_lifted = {};        // It is empty if the user's policy lifts nothing.
   bool expand_env = false;        // -config.expand-env
   bool legacy_overrides = false;  // -config.enable-legacy-overrides (3.0)
   // Keys of extensions that this build of Tempo registers beside a tenant's own fields (3.0).
@@ -32,8 +35,11 @@ struct TempoProcess {
   yaml::Limits yaml;
   ParseCache* cache = nullptr;  // not owned; null: the file is parsed for this reading alone
 
-  // True if the release is, or may be, later than those that the records of `version` describe.
-  [[nodiscard]] bool may_be_later() const { return is_newer || later >= Later::perhaps; }
+  // Returns whether the policy lifts an error with this code. A recorded release keeps all errors.
+  [[nodiscard]] bool lifts(std::string_view code, std::string_view tenant,
+                           std::string_view path) const {
+    return fit >= Fit::unknown && is_lifted && is_lifted(code, tenant, path);
+  }
 };
 
 // For an overrides file, which also depends on these settings of tempo.yaml.

@@ -26,9 +26,8 @@ struct Tenant {
   std::vector<Field> fields;
   std::vector<WrittenKey> written_keys;    // in the order of the file
   std::vector<std::string> unread_fields;  // their value is wrong
-  // Those that only a release without records here may have. Their values are only for comparing.
+  // Names and values that only a release without records here may accept. They are only compared.
   std::vector<Field> unknown_fields;
-  std::vector<std::string> mistaken_paths;  // of those among them that are named mistakes
   // What ${NAME} provides and is not a Field: the text of a field's value, or of a key or value
   // that may become any fields of the block at this path ("": the whole tenant).
   std::vector<Field> placeholders;
@@ -38,6 +37,8 @@ struct Tenant {
 
   // nullptr if not set. Linear: for many look-ups, see policy's FieldsByPath.
   [[nodiscard]] const Field* field(std::string_view path) const;
+  // Returns the unreadable value of this field or of its section, if a suppression has lifted it.
+  [[nodiscard]] const Field* lifted_value_at(std::string_view path) const;
 };
 
 }  // namespace tempo_admission::tempo

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 #include <array>
-#include <bit>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -16,37 +16,30 @@ namespace tempo_admission::tempo {
 // A minor version whose patch is not known, or one patch. In the order of release, and a minor
 // precedes its patches: `version >= Version::v2_10` is true for each 2.10.x. To ask for a patch,
 // use a VersionSet.
-// clang-format off
 enum class Version : std::uint8_t {
-  v2_4, v2_4_0, v2_4_1, v2_4_2,
-  v2_5, v2_5_0,
-  v2_6, v2_6_0, v2_6_1,
-  v2_7, v2_7_0, v2_7_1, v2_7_2,
-  v2_8, v2_8_0, v2_8_1, v2_8_2, v2_8_3, v2_8_4,
-  v2_9, v2_9_0, v2_9_1, v2_9_2, v2_9_3, v2_9_4, v2_9_5,
-  v2_10, v2_10_0, v2_10_1, v2_10_2, v2_10_3, v2_10_4, v2_10_5, v2_10_6, v2_10_7, v2_10_8,
-  v3_0, v3_0_0, v3_0_1, v3_0_2, v3_0_3,
-  v3_1, v3_1_0, v3_1_1,
+#define MINOR(major, minor) v##major##_##minor,
+#define PATCH(major, minor, patch) v##major##_##minor##_##patch,
+#include "tempo_admission/tempo/releases.inc"
+#undef MINOR
+#undef PATCH
+  past_newest  // This is not a release.
 };
-// clang-format on
 
 // The minors.
-inline constexpr std::array known_versions = {Version::v2_4,  Version::v2_5, Version::v2_6,
-                                              Version::v2_7,  Version::v2_8, Version::v2_9,
-                                              Version::v2_10, Version::v3_0, Version::v3_1};
-inline constexpr Version newest_release = Version::v3_1_1;
-// The newest minor that was recorded from its tags. A file is read for it if nothing names a
-// version and only one can be taken.
-inline constexpr Version default_version = Version::v3_0;
+inline constexpr std::array known_versions = {
+#define MINOR(major, minor) Version::v##major##_##minor,
+#define PATCH(major, minor, patch)
+#include "tempo_admission/tempo/releases.inc"
+#undef MINOR
+#undef PATCH
+};
+inline constexpr auto newest_release =
+    static_cast<Version>(static_cast<int>(Version::past_newest) - 1);
+// A file is read for this version if nothing names one, and only one can be taken.
+inline constexpr Version default_version = known_versions.back();
 
 [[nodiscard]] constexpr Version minor_of(Version version) {
   return *(std::upper_bound(known_versions.begin(), known_versions.end(), version) - 1);
-}
-
-// False for a release that was recorded from Tempo's main branch. Its tag may have more fields, and
-// may take what the branch refuses; so only what its release notes confirm is an error.
-[[nodiscard]] constexpr bool is_confirmed(Version version) {
-  return minor_of(version) <= default_version;
 }
 
 [[nodiscard]] constexpr Version newest_patch_of(Version version) {
@@ -93,13 +86,15 @@ class VersionSet {
   [[nodiscard]] constexpr bool empty() const { return bits_ == 0; }
   // The oldest release, or its minor if the set has all of that minor. The set must not be empty.
   [[nodiscard]] constexpr Version first() const {
-    const auto oldest = static_cast<Version>(std::countr_zero(bits_));
-    if (oldest != minor_of(oldest) || holds_for(oldest) == Holds::always) return oldest;
-    return static_cast<Version>(std::countr_zero(bits_ & ~bit(oldest)));
+    for (int number = 0;; ++number)
+      if (const auto version = static_cast<Version>(number); holds_for(version) == Holds::always)
+        return version;
   }
   // The release that follows the last one. The set must not be empty, nor have the newest release.
   [[nodiscard]] constexpr Version end() const {
-    return static_cast<Version>(std::bit_width(bits_));
+    int number = 0;
+    while ((bits_ >> number) != 0) ++number;
+    return static_cast<Version>(number);
   }
 
   friend constexpr VersionSet operator|(VersionSet a, VersionSet b) {
@@ -115,14 +110,13 @@ class VersionSet {
   friend constexpr auto operator<=>(VersionSet, VersionSet) = default;
 
  private:
-  static_assert(static_cast<int>(newest_release) < 64, "drop the oldest minor");
+  __extension__ using Bits = unsigned __int128;
+  static_assert(static_cast<int>(newest_release) < 127, "drop the oldest minor");
 
-  constexpr explicit VersionSet(std::uint64_t bits) : bits_(bits) {}
-  static constexpr std::uint64_t bit(Version version) {
-    return std::uint64_t{1} << static_cast<unsigned>(version);
-  }
+  constexpr explicit VersionSet(Bits bits) : bits_(bits) {}
+  static constexpr Bits bit(Version version) { return Bits{1} << static_cast<unsigned>(version); }
 
-  std::uint64_t bits_ = 0;
+  Bits bits_ = 0;
 };
 
 // The minor, as reports and metrics have it: "2.9", also for 2.9.0.
@@ -136,31 +130,57 @@ class VersionSet {
 // The same for a set: "2.9.3 to 2.9.5, 2.10.6 to 2.10.8 and 3.0".
 [[nodiscard]] std::string list_of(VersionSet versions);
 
-// Why a release that is judged by the records of its own minor may accept more than they say.
-enum class Later : std::uint8_t {
-  no,
-  unconfirmed,  // they are from before the tag, which may have more fields
-  perhaps,      // it is that release or any later one, as with a chart that is not known
-  patch,        // it is a later patch than the recorded ones
+// How the release that runs relates to the recorded one by which it is judged. The order matters.
+enum class Fit : std::uint8_t {
+  older,          // It is older than all records.
+  exact,          // It is recorded.
+  unknown,        // Its version is missing or unreadable.
+  later_patch,    // Its minor version is recorded, but only up to an earlier patch.
+  perhaps_later,  // It is the recorded release or any later one, as with an unknown chart.
+  later_minor,
+  later_major
 };
+
+[[nodiscard]] constexpr bool is_later(Fit fit) {
+  return fit >= Fit::later_patch;
+}
+[[nodiscard]] constexpr bool is_of_unknown_minor(Fit fit) {
+  return fit == Fit::older || fit >= Fit::later_minor;
+}
+// Returns whether Tempo's built-in defaults can be taken from the records.
+[[nodiscard]] constexpr bool has_known_defaults(Fit fit) {
+  return fit != Fit::older && fit != Fit::later_major;
+}
 
 // Follows a release that is only the earliest possible one: "3.0.3 or later".
 inline constexpr std::string_view or_later = " or later";
 // This is all that is known of the Tempo of an old chart.
 inline constexpr std::string_view before_records = "older than 2.4";
 
+// The numbers of any release. A minor version precedes its patches, as in Version.
+struct Release {
+  unsigned major = 0;
+  unsigned minor = 0;
+  std::optional<unsigned> patch = {};
+
+  [[nodiscard]] constexpr Release without_patch() const { return {major, minor}; }
+  friend constexpr auto operator<=>(const Release&, const Release&) = default;
+};
+
+// Returns, for example, "3.2" or "3.1.9".
+[[nodiscard]] std::string to_string(const Release& release);
+
 // A release mapped to a known version.
 struct ParsedVersion {
   Version version = default_version;
-  // `older`: `version` is the oldest known minor; `newer`: the latest known minor before it.
-  enum class Fit : std::uint8_t { known, older, newer } fit = Fit::known;
-  Later later = Later::no;  // only if it is `known`
+  Fit fit = Fit::exact;
+  Release release = {};  // This is the release that was written.
 
   friend bool operator==(const ParsedVersion&, const ParsedVersion&) = default;
 };
 
-// Accepts "3.0", "v2.10.5", "2.9.0-rc.1" and "3.0.3 or later". A patch that is newer than those
-// known is the newest known one. Error: not a version.
+// Accepts "3.0", "v2.10.5", "2.9.0-rc.1" and "3.0.3 or later". A release that is not recorded is
+// mapped to the last recorded patch before it, or else to the oldest minor. Error: not a version.
 [[nodiscard]] Result<ParsedVersion> parse_version(std::string_view text);
 
 // "3.0" of "v3.0.3": the release without its patch level. `text` must be a version.

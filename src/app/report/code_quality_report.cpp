@@ -28,7 +28,7 @@ std::string identity(const CheckResult& result, const ReportedFinding& reported)
 const char* severity_of(const ReportedFinding& reported) {
   const Diagnostic& what = reported.finding.what;
   if (what.severity == Severity::warning) return "minor";
-  return what.counts_as_stopping() ? "critical" : "major";
+  return what.stops_tempo() ? "critical" : "major";
 }
 
 class CodeQualityWriter : public ReportWriter {

@@ -184,7 +184,6 @@ struct Upgrade {
   std::string to_patch = {};      // `to` with its patch, if that is known
   std::string unknown_from = {};  // "2.3", if the flag names a release that is not known here
   std::vector<RunFailure> failures = {};
-  bool is_confirmed = true;                   // of `to`, as in tempo::is_confirmed()
   nlohmann::ordered_json settings = nullptr;  // as in ReportExtras
 };
 [[nodiscard]] std::string write_upgrade(const CheckReport& report, const Upgrade& upgrade,

@@ -32,8 +32,7 @@ std::string explain_why_load_result_unknown(const CheckResult& result) {
   if (has_any_code(code::overrides_older_field, code::config_older_field))
     return "no verdict: this Tempo is older than " + result.tempo_version +
            ", and its fields are not known here";
-  if (has_any_code(code::overrides_newer_field, code::config_newer_field,
-                   code::config_leaving_field))
+  if (has_any_code(code::overrides_newer_field, code::config_newer_field))
     return "no verdict: this Tempo may have fields that are not known here";
   if (result.tempo_version_from == policy::VersionSource::unknown && only_some_load(result))
     return "not every version of Tempo loads it; " + describe_tempo_versions_that_load_file(result);

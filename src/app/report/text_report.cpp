@@ -437,7 +437,7 @@ struct Section {
   void count(const Diagnostic& what) {
     ++findings;
     has_outage |= what.impact == Impact::outage;
-    if (what.severity != Severity::error || !what.counts_as_stopping()) return;
+    if (what.severity != Severity::error || !what.stops_tempo()) return;
     const bool starts = what.tempo_fatal == Fatal::later && fatal != Fatal::start;
     fatal = starts ? Fatal::later : Fatal::start;
   }

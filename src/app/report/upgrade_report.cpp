@@ -48,28 +48,29 @@ bool is_change(const ReportedFinding& found, const CheckResult& result) {
   return what.code == code::manifest_unfinished_fix.code || (found.is_new && !ends_cut_list(found));
 }
 
-// A rule that only Tempo's main branch is known to have gives a warning where it would stop Tempo.
-// So does a directory that Tempo's user may be unable to write.
-bool may_break(const ReportedFinding& found, const Upgrade& upgrade) {
-  if (found.finding.what.code == code::config_unwritable_path.code) return true;
-  if (found.may_stop_tempo || upgrade.is_confirmed) return found.may_stop_tempo;
-  const FindingInfo* const info = find_finding(found.finding.what.code);
-  return info == &code::config_leaving_field || (info != nullptr && info->stops_tempo());
+// A warning may break the upgrade if it is an error for all that is known, or is about a directory
+// that Tempo's user may be unable to write.
+bool may_break(const ReportedFinding& found) {
+  return found.may_stop_tempo || found.finding.what.code == code::config_unwritable_path.code;
 }
 
-std::vector<Part> parts_of(const CheckReport& report, const Upgrade& upgrade) {
+bool breaks_tempo(const Diagnostic& what) {
+  return what.stops_tempo() || (is_newer_field(what.code) && what.severity == Severity::error);
+}
+
+std::vector<Part> parts_of(const CheckReport& report) {
   std::vector<Part> parts;
   for (const CheckResult& result : report.results) {
     Part part{&result, {}, {}, {}};
     for (const ReportedFinding& found : result.findings) {
       if (policy::is_about_loss(found.finding.what)) continue;
-      if (found.finding.what.stops_tempo())
+      if (breaks_tempo(found.finding.what))
         part.breaks.push_back(&found);
       else if (is_change(found, result))
         part.changes.push_back(&found);
     }
     for (const Item change : part.changes)
-      if (may_break(*change, upgrade)) part.may_break.insert(change);
+      if (may_break(*change)) part.may_break.insert(change);
     if (!part.breaks.empty() || !part.changes.empty()) parts.push_back(std::move(part));
   }
   return parts;
@@ -169,8 +170,7 @@ bool is_in_way_of_verdict(const ReportedFinding& found) {
   constexpr std::array codes = {code::yaml_too_large.code,        code::yaml_too_many_nodes.code,
                                 code::yaml_too_deep.code,         code::yaml_too_costly.code,
                                 code::overrides_older_field.code, code::config_older_field.code,
-                                code::overrides_newer_field.code, code::config_newer_field.code,
-                                code::config_leaving_field.code};
+                                code::overrides_newer_field.code, code::config_newer_field.code};
   return std::ranges::count(codes, found.finding.what.code) > 0;
 }
 
@@ -218,7 +218,7 @@ bool is_of_patches(const CheckResult& result, const Upgrade& upgrade) {
 }
 
 std::string name_of_start(const CheckResult& result, const Upgrade& upgrade) {
-  if (!result.older_release.empty()) return result.older_release;
+  if (!result.unrecorded_release.empty()) return result.unrecorded_release;
   if (!upgrade.unknown_from.empty()) return upgrade.unknown_from;
   if (!result.upgraded_from) return std::string(upgrade.from);
   const tempo::Version from = *result.upgraded_from;
@@ -290,10 +290,6 @@ std::string as_page(const CheckReport& report, const std::vector<Part>& parts,
   text += is_done(report) ? "Nothing to upgrade to Tempo " + goal + "\n\n"
                           : "From Tempo " + joined(versions_in(report, upgrade), " and ") + " to " +
                                 goal + "\n\n";
-  if (!upgrade.is_confirmed && !is_done(report))
-    text += "Tempo " + goal +
-            " is known here from its release notes and Tempo's main branch; the release may "
-            "differ.\n\n";
   text += page_of_losses(report, is_markdown);
   for (const std::string& line : other_starts(report, upgrade)) text += escape(line) + "\n\n";
   for (const Part& part : parts) {
@@ -376,13 +372,12 @@ class UpgradeWriter : public ReportWriter {
   }
 
   std::string end() override {
-    const tempo::Version goal = command_.upgrade_to.version;
-    Upgrade upgrade{to_string(*command_.options.tempo.upgraded_from), to_string(goal),
-                    exact_name(goal)};
+    const tempo::Release goal = command_.upgrade_to.release;
+    const std::string minor = to_string(goal.without_patch());
+    Upgrade upgrade{to_string(*command_.options.tempo.upgraded_from), minor, to_string(goal)};
     if (const auto given = tempo::release_of(command_.policy.tempo_version_text);
         given != upgrade.from)
       upgrade.unknown_from = given;
-    upgrade.is_confirmed = is_confirmed(goal);
     upgrade.failures = failures();
     upgrade.settings = settings_;
     return write_upgrade(whole_, upgrade, command_.format);
@@ -402,7 +397,7 @@ std::unique_ptr<ReportWriter> upgrade_writer(const ReportCommand& command,
 }
 
 std::string write_upgrade(const CheckReport& report, const Upgrade& upgrade, ReportFormat format) {
-  const auto parts = parts_of(report, upgrade);
+  const auto parts = parts_of(report);
   if (format == ReportFormat::json) return as_json(report, parts, upgrade);
   return as_page(report, parts, upgrade, format == ReportFormat::markdown);
 }

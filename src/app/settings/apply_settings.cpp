@@ -89,7 +89,7 @@ Result<void> apply_tempo_version(const SettingsFile& file, CheckCommand& command
     command.policy.tempo_version = version;
     return {};
   }
-  if (version->version >= command.upgrade_to.version)
+  if (version->release >= command.upgrade_to.release)
     return failure("--upgrade: must be newer than the Tempo that runs now (" +
                    file.settings.tempo_version_text + " in " +
                    path_from_working_directory(file.path) + ')');

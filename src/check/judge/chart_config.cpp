@@ -55,8 +55,7 @@ std::vector<policy::ChosenVersion> split_into_single_versions(policy::ChosenVers
   for (const tempo::Version version : std::exchange(newest.other_versions, {})) {
     versions.push_back(newest);
     versions.back().version = version;
-    versions.back().is_newer = false;
-    versions.back().later = tempo::Later::no;
+    versions.back().fit = tempo::Fit::unknown;
   }
   versions.push_back(std::move(newest));
   return versions;

@@ -85,7 +85,15 @@ void copy_tempo_verdict(CheckResult& result, const policy::Decision& decision) {
   result.tempo_version_from = decision.tempo_version_from;
   const bool is_fixed = result.tempo_version_from == policy::VersionSource::flag ||
                         result.tempo_version_from == policy::VersionSource::rule;
-  result.judged_as = is_fixed ? tempo::exact_name(*decision.tempo_version) : "";
+  if (is_fixed || is_later(decision.tempo_fit))
+    result.judged_as = tempo::exact_name(*decision.tempo_version);
+  // The rules read on past such a field, but the release that is assumed would not.
+  const auto is_refused_field = [](const policy::Finding& finding) {
+    return is_newer_field(finding.what.code) && finding.what.severity == Severity::error;
+  };
+  if (std::ranges::none_of(decision.findings, is_refused_field)) return;
+  result.tempo_accepts = result.tempo_accepts.value_or(false);
+  result.tempo_runs = false;
 }
 
 // Returns the finding that reports `annotation` as missing. Returns null if there is none, or if
@@ -213,7 +221,7 @@ void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& 
       input_result->result.keys = policy::judged_keys(policy_, full_question);
     input_result->result.mounted_keys = input.holder.keys;
     input_result->result.upgraded_from = start.version;
-    input_result->result.older_release = std::move(start.older_release);
+    input_result->result.unrecorded_release = std::move(start.unrecorded_release);
   }
   if (request.object.present()) copy_tempo_verdict(input_result->result, decision);
   // A ConfigMap's patch only adds the webhook's own record of the change, so it is not reported.

@@ -19,13 +19,13 @@ PreUpgradeVersion find_pre_upgrade_version(const CheckOptions& options,
   if (!from_options || !options.tempo.version) return {from_options, {}};
   std::optional<PreUpgradeVersion> already_upgraded;
   for (const std::string_view name : version_names) {
-    using Fit = tempo::ParsedVersion::Fit;
     const auto release = tempo::parse_version(name);
     if (!release) continue;
-    PreUpgradeVersion start{
-        release->fit == Fit::newer ? newest_patch_of(release->version) : release->version,
-        release->fit == Fit::known ? "" : tempo::release_of(name)};
-    if (start.version >= options.tempo.version->version)
+    PreUpgradeVersion start{release->version, {}};
+    if (is_of_unknown_minor(release->fit)) start.unrecorded_release = tempo::release_of(name);
+    if (release->fit == tempo::Fit::later_patch)
+      start.unrecorded_release = to_string(release->release);
+    if (release->release >= options.tempo.version->release)
       already_upgraded = already_upgraded.value_or(start);
     else if (options.names_running_version)
       return {minor_of(release->version) == from_options ? release->version : from_options, {}};
@@ -38,12 +38,15 @@ PreUpgradeVersion find_pre_upgrade_version(const CheckOptions& options,
 
 void mark_already_upgraded(const CheckOptions& options, CheckReport& report) {
   if (!options.tempo.upgraded_from || !options.tempo.version) return;
-  const tempo::Version target = options.tempo.version->version;
+  const tempo::Release target = options.tempo.version->release;
   for (CheckResult& result : report.results) {
-    if (result.upgraded_from < target) continue;
+    if (!result.upgraded_from) continue;
+    const auto start =
+        tempo::parse_version(result.unrecorded_release.empty() ? exact_name(*result.upgraded_from)
+                                                               : result.unrecorded_release);
+    if (!start || start->release < target) continue;
     result.is_upgraded = true;
-    const bool is_past_target =
-        result.upgraded_from > newest_patch_of(target) || !result.older_release.empty();
+    const bool is_past_target = start->release.without_patch() > target.without_patch();
     std::erase_if(result.findings, [is_past_target](const ReportedFinding& reported) {
       const Diagnostic& diagnostic = reported.finding.what;
       return diagnostic.code != code::manifest_unfinished_fix.code &&

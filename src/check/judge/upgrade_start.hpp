@@ -22,7 +22,7 @@ struct PreUpgradeVersion {
   std::optional<tempo::Version> version;  // nullopt if no upgrade is planned
   // If the running Tempo is a release that this program does not support, its version, such as
   // "2.3". `version` is then only an approximation.
-  std::string older_release;
+  std::string unrecorded_release;
 };
 
 // Returns the Tempo version that runs before the upgrade. `version_names` are the image tag and the

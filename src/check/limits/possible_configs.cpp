@@ -87,7 +87,7 @@ bool PossibleConfigs::add_config_if_tempo_accepts(const tempo::Text* text) {
 
 void PossibleConfigs::add(const tempo::Text* text) {
   tempo::ConfigSources sources{.version = process_.version,
-                               .has_known_defaults = !process_.is_newer && !process_.is_older,
+                               .has_known_defaults = has_known_defaults(process_.fit),
                                .containers = process_.containers,
                                .overrides = &overrides_};
   if (text != nullptr)

@@ -16,6 +16,7 @@
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/policy/unknown_values.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
@@ -140,9 +141,9 @@ std::set<std::string> explain_unknown_limits(const policy::ChosenVersion& chosen
                                              const PossibleConfigs& configs,
                                              const UnknownLimits& unknown) {
   std::set<std::string> notes;
-  if (chosen_version.process().may_be_later())
+  if (is_later(chosen_version.fit))
     notes.insert("this Tempo " +
-                 std::string(chosen_version.later == tempo::Later::perhaps ? "may be" : "is") +
+                 std::string(chosen_version.fit == tempo::Fit::perhaps_later ? "may be" : "is") +
                  " newer than " + exact_name(chosen_version.version) +
                  ": it may have more limits, and other defaults");
   if (!configs.has_config()) notes.insert("tempo.yaml is not known");
@@ -192,6 +193,7 @@ TenantLimits compute_tenant_limits(const policy::Policy& policy, const policy::T
   versions.push_back(chosen_version.version);
   UnknownLimits unknown(resolved.setup.gaps);
   tempo::ConfigSettings process{chosen_version.process()};
+  process.is_lifted = policy::lifts_among(policy::suppressions(policy));
   // Treat a deployment tool's variables as Tempo's own, so that the rest of the file still loads.
   process.expand_env =
       unknown.has_variables || policy::expands_env(policy, resolved.setup, terms).value_or(false);

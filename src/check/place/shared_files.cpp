@@ -160,7 +160,7 @@ CheckResult merge_into_one_result(std::vector<SourceMappedGroup> groups) {
     if (result.upgraded_from &&
         (!merged.upgraded_from || result.upgraded_from < merged.upgraded_from))
       merged.upgraded_from = result.upgraded_from;
-    if (!result.older_release.empty()) merged.older_release = result.older_release;
+    if (!result.unrecorded_release.empty()) merged.unrecorded_release = result.unrecorded_release;
   }
   merged.findings.clear();
   for (CheckResult& result : merge_group_results(std::move(groups)))

@@ -218,7 +218,7 @@ bool is_tolerated(const Finding& finding) {
 }
 
 bool is_violation_of_tenant(const Finding& finding) {
-  return !finding.what.counts_as_stopping() && !shown_tenant(finding.what).empty() &&
+  return !finding.what.stops_tempo() && !shown_tenant(finding.what).empty() &&
          !stands_for_whole_file(finding.what);
 }
 
@@ -270,7 +270,7 @@ const Finding* worst_tolerated(const std::vector<Finding>& findings) {
   const Finding* worst = nullptr;
   for (const Finding& one : findings) {
     if (!is_tolerated(one)) continue;
-    if (one.what.counts_as_stopping()) return &one;
+    if (one.what.stops_tempo()) return &one;
     if (worst == nullptr || stands_for_whole_file(worst->what)) worst = &one;
   }
   return worst;
@@ -299,7 +299,7 @@ void add_summaries(const std::vector<Finding>& findings, std::string_view object
   if (const Finding* tolerated = worst_tolerated(findings)) {
     if (is_violation_of_tenant(*tolerated))
       warnings.push_back(line_of_old_violations(findings, object_name));
-    else if (stands_for_whole_file(tolerated->what) && !tolerated->what.counts_as_stopping())
+    else if (stands_for_whole_file(tolerated->what) && !tolerated->what.stops_tempo())
       warnings.push_back(line_of_old_file(*tolerated, object_name));
     else
       add({tolerated}, object_name, warnings, more);
@@ -332,8 +332,10 @@ std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings
     warnings.push_back(
         one_line(shortened(object_name, max_name_characters) + ": " + fix, max_fix_bytes));
   if (first->loss.confirmation.empty() && owners_command.empty()) return warnings;
+  const std::string lead =
+      first->what.lift == Lift::possible ? "If your Tempo accepts this" : "To confirm it";
   const std::string way_on = owners_command.empty()
-                                 ? "To confirm it, add to the policy's suppressions: " +
+                                 ? lead + ", add to the policy's suppressions: " +
                                        with_single_quotes(first->loss.confirmation)
                                  : "To confirm it, run: " + owners_command;
   // An entry that is cut or cleaned would confirm nothing.

@@ -116,7 +116,7 @@ std::string_view describe_if_error_is_old_or_reverted(const Finding& finding) {
   if (evidence.has(Evidence::kept_by_edit) && finding.what.tenant_name.empty()) return {};
   // If an old error stops Tempo, every edit must fix it, even an edit that only lowers quotas.
   if (evidence.has(Evidence::kept_by_edit))
-    return finding.what.counts_as_stopping()
+    return finding.what.stops_tempo()
                ? "the error is already present, but any edit of the file must fix it"
                : "the violation is already present, but this edit of the tenant must fix it, or "
                  "only lower quotas";
@@ -171,6 +171,7 @@ void append_rule_result(RuleResult of_rule, ReviewResult& merged) {
   if (!of_rule.tempo_version) return;
   merged.tempo_version = of_rule.tempo_version;
   merged.tempo_version_from = of_rule.tempo_version_from;
+  merged.tempo_fit = of_rule.tempo_fit;
 }
 
 Decision conclude(const Policy& policy, ReviewResult result) {

@@ -54,8 +54,11 @@ std::string headline(const std::string& errors, const Denying& denying, const De
   if (decision.tempo_version_from == VersionSource::unknown)
     text += " (Tempo's version is unknown, so each possible one was checked)";
   else if (decision.tempo_version)
-    text += " (read as Tempo " + std::string(tempo::to_string(*decision.tempo_version)) +
-            ", version from " + std::string(to_string(decision.tempo_version_from)) + ")";
+    text +=
+        " (read as Tempo " +
+        (is_later(decision.tempo_fit) ? tempo::exact_name(*decision.tempo_version)
+                                      : std::string(tempo::to_string(*decision.tempo_version))) +
+        ", version from " + std::string(to_string(decision.tempo_version_from)) + ")";
   return one_line(text, max_line_bytes) + ":";
 }
 
@@ -86,7 +89,7 @@ Statement refusal_of(const Denying& denying, std::size_t index, const Decision& 
     statement.advice.insert(0, what.tempo_fatal == Fatal::later
                                    ? "Tempo would crash; "
                                    : "Tempo would not start with this file; ");
-  if (!finding.loss.confirmation.empty()) statement.advice += or_confirm;
+  statement.advice = or_confirm(std::move(statement.advice), finding);
   return statement;
 }
 

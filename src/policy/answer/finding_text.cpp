@@ -79,8 +79,7 @@ std::string describe(const Finding& finding, std::size_t max_bytes) {
   text += (text.empty() ? "" : ": ") + what.message;
   if (const std::string hint = hint_with_reasons(what); !hint.empty())
     text += "; " + hint_in_one_line(hint);
-  if (!finding.loss.confirmation.empty()) text += or_confirm;
-  return line_with_code(text, what, max_bytes);
+  return line_with_code(or_confirm(std::move(text), finding), what, max_bytes);
 }
 
 std::string_view unsaid_path(const Diagnostic& what) {

@@ -126,6 +126,7 @@ void forget_original(const Model& model, std::string_view original, const Review
   update.findings.erase(repeats.begin(), repeats.end());
   update.tempo_version = creation.tempo_version;
   update.tempo_version_from = creation.tempo_version_from;
+  update.tempo_fit = creation.tempo_fit;
 }
 
 }  // namespace tempo_admission::policy

@@ -264,6 +264,17 @@ std::string format_confirmation_as_key_value_pairs(const Suppression& entry) {
 
 }  // namespace
 
+std::string suppression_to_lift(std::string_view code, std::string_view namespace_name,
+                                std::string_view path) {
+  std::string text = "- {code: " + std::string(code);
+  if (!namespace_name.empty())
+    text += ", namespaces: " + format_json_string_list({std::string(namespace_name)});
+  const std::string quoted = format_json_string_list({std::string(path.empty() ? "PATH" : path)});
+  return text + ", path: " + quoted.substr(1, quoted.size() - 2) +
+         ", reason: this Tempo accepts it}" +
+         (path.empty() ? "  # PATH is a flag, or a field such as server.log_level" : "");
+}
+
 const Suppression* find_confirmation(const LossCause& cause, const Model& model,
                                      const ChangeContext& context) {
   for (const Suppression& entry : model.suppressions)

@@ -55,7 +55,10 @@ LossCause cause_for_changed_setting(Kind kind, const Setting& before, const Sett
                   .before = &before,
                   .after = &after,
                   .missing = reason_value_is_unknown(before, after)};
-  if (before.has_variable || after.has_variable || kind == Kind::endpoint || kind == Kind::volume)
+  const auto is_opaque = [](const Setting& value) {
+    return value.has_variable || value.is_lifted();
+  };
+  if (is_opaque(before) || is_opaque(after) || kind == Kind::endpoint || kind == Kind::volume)
     cause.evidence.add(Evidence::unverifiable);
   return cause;
 }
@@ -149,10 +152,20 @@ class LossCauseFinder {
           cause_for_changed_setting(Kind::multitenancy, before_.multitenancy, after_.multitenancy));
     compare_tenant_ids();
     compare_retentions();
+    for (LossCause& cause : causes_)
+      if (cause.is_certain() && rests_on_unknown_default(cause)) {
+        mark_uncertain(cause, unknown_default);
+        cause.evidence.add(Evidence::unverifiable);
+      }
     return std::move(causes_);
   }
 
  private:
+  [[nodiscard]] bool rests_on_unknown_default(const LossCause& cause) const {
+    return (before_.is_of_unknown_major && cause.before->origin == Setting::Origin::builtin) ||
+           (after_.is_of_unknown_major && cause.after->origin == Setting::Origin::builtin);
+  }
+
   // Adds a cause if the setting changes, and returns whether it did so.
   bool add_cause_if_setting_changed(Kind kind, const Setting& before, const Setting& after) {
     if (before.is_same(after)) return false;

@@ -17,6 +17,9 @@
 
 namespace tempo_admission::policy {
 
+inline constexpr std::string_view unknown_default =
+    "this rests on a built-in default, which is not known for this major version of Tempo";
+
 // A cause is one way in which a change loses traces, or may lose them.
 struct LossCause {
   enum class Kind : std::uint8_t {

@@ -80,6 +80,7 @@ std::string short_digest(std::string_view text) {
 // A later change of a variable gets another `newValue` than the move into that variable. The
 // variables that stand for tempo-operator's settings are not the user's, so nobody moves into them.
 std::string format_unknown_value(const LossCause& cause) {
+  if (cause.after->is_lifted()) return "value-" + short_digest(cause.after->text);
   const bool was_variable = cause.before->has_variable || cause.before->is_from_literal;
   if (!was_variable || !cause.after->has_variable || cause.declares_variable()) return "unknown";
   const std::string written = cause.after->as_written() ? *cause.after->as_written() : "";
@@ -308,6 +309,9 @@ std::string hint_for_global_retention(const LossCause& cause, std::string_view c
 std::string hint_to_keep_retention(const LossCause& cause, std::string_view chart_or_kind) {
   // The hint cannot recommend Tempo 2's retention field, because Tempo 3 would not start with it.
   if (cause.is_only_in_tempo_2) return "Tempo 3 keeps them, so set app.kubernetes.io/version";
+  // Another major version may read the retention from another field.
+  if (cause.missing == unknown_default)
+    return "set the retention where this version reads it, as its upgrade notes say";
   if (!cause.before->is_known()) return "check that the retention does not get shorter";
   if (cause.before->number == infinite_retention)
     return "to keep them, leave compaction disabled, or set a retention that covers them all";

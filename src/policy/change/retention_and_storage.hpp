@@ -46,6 +46,9 @@ struct RetentionAndStorage : tempo::Retentions {
   // This is set if Tempo's Helm chart also installs the object store (MinIO).
   std::string bundled_store = {};
 
+  // A major version that is newer than the records may have other defaults, and other fields.
+  bool is_of_unknown_major = false;
+
   Setting multitenancy = {};  // This says whether Tempo stores each tenant's traces separately.
   // The gateway of tempo-operator replaces a tenant's name, such as "shop", with an ID. Tempo then
   // stores the traces under the ID. This maps names to IDs.

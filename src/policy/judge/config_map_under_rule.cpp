@@ -48,7 +48,8 @@ RuleResult ConfigMapUnderRule::close() {
           .lacks_changes = lacks_changes,
           .verdict = verdict,
           .tempo_version = has_versions ? std::optional(new_version.version) : std::nullopt,
-          .tempo_version_from = new_version.from};
+          .tempo_version_from = new_version.from,
+          .tempo_fit = new_version.fit};
 }
 
 // Tenants without a label are for the Tempo of their tempo.yaml. A doubt would quote its label.
@@ -58,7 +59,9 @@ ChosenVersion ConfigMapUnderRule::version_of(const kube::Object& object,
   ChosenVersion own = choose_version(facts, under, object);
   if (own.from != VersionSource::unknown || own.doubt || !has_config_elsewhere(review)) return own;
   ChosenVersion beside = choose_version(facts, under, review.neighbour->stored.object());
-  return beside.doubt ? own : beside;
+  if (beside.doubt && beside.doubt->code != code::tempo_version_newer.code) return own;
+  beside.doubt.reset();
+  return beside;
 }
 
 // A record that anybody could have forged must not lift a limit.

@@ -13,6 +13,8 @@ namespace tempo_admission::policy {
 namespace {
 
 constexpr std::string_view unread = "yaml/";
+// Stored policies may still name this code.
+constexpr std::string_view retired_code = "config/leaving-field";
 
 // The findings about a policy itself are made before it can weigh them.
 bool can_be_weighed(const FindingInfo& info) {
@@ -23,6 +25,11 @@ bool can_be_weighed(const FindingInfo& info) {
 const FindingInfo* require_code(const Location& location, const std::string& name) {
   const FindingInfo* const found = find_finding(name);
   if (found != nullptr && can_be_weighed(*found)) return found;
+  if (name == retired_code) {
+    location.warning(code::policy_no_effect, "'" + name + "' is no longer reported",
+                     "remove this entry");
+    return nullptr;
+  }
   if (found != nullptr) {
     location.bad_value(
         "'" + name + "' is a finding about the policy itself, which it cannot change",
@@ -37,26 +44,30 @@ const FindingInfo* require_code(const Location& location, const std::string& nam
   return nullptr;
 }
 
-std::string read_suppressed_code(const Location& location) {
+void read_suppressed_code(const Location& location, bool has_path, Suppression& one) {
   const auto name = read_string(location);
-  if (!name) return {};
-  const auto* code = require_code(location, *name);
-  if (code != nullptr && (code->stops_tempo() || name->starts_with(unread)))
-    location.error(code::policy_not_suppressible,
-                   "'" + *name + "' cannot be turned off" +
-                       (code->stops_tempo() ? ": Tempo refuses such a file, or crashes"
-                                            : ": the file could not be judged"));
-  return *name;
+  if (!name) return;
+  one.code = *name;
+  const auto* code = require_code(location, one.code);
+  if (code == nullptr) return;
+  one.may_lift = has_path && rests_on_records(*code);
+  if (one.may_lift || !(code->stops_tempo() || name->starts_with(unread))) return;
+  location.error(code::policy_not_suppressible,
+                 "'" + *name + "' cannot be turned off" +
+                     (code->stops_tempo() ? ": Tempo refuses such a file, or crashes"
+                                          : ": the file could not be judged"),
+                 rests_on_records(*code)
+                     ? "if your Tempo is newer than this program, add the path that it accepts"
+                     : "");
 }
 
-std::vector<std::string> read_suppressed_paths(const Location& location,
-                                               const std::string& finding_code) {
+std::vector<std::string> read_suppressed_paths(const Location& location, bool may_lift) {
+  // The records may lack such a path, so it is not looked up.
+  if (may_lift) return {read_string(location).value_or("")};
   const std::string path(location.node.text());
   if (path == retention_path) return {path};
   if (!tempo::is_config_field(path) && !tempo::is_config_section(path))
-    return {is_newer_field(finding_code)
-                ? read_string(location).value_or("")
-                : read_path(location, tenant_fields, PathOf::field_or_section)};
+    return {read_path(location, tenant_fields, PathOf::field_or_section)};
   std::vector<std::string> paths = tempo::later_places_of(path);
   paths.push_back(path);
   return paths;
@@ -86,12 +97,13 @@ Suppression read_suppression(const Location& location) {
   const Section section(location, {"code", "tenants", "namespaces", "path", "oldValue", "newValue",
                                    "configMap", "release", "reason", "until"});
   Suppression one;
-  if (const auto p = section.require("code")) one.code = read_suppressed_code(*p);
+  if (const auto p = section.require("code"))
+    read_suppressed_code(*p, section.find("path") != nullptr, one);
   section.read_restriction("tenants", "makes this an exception for all tenants", one.tenants,
                            read_name_globs, NameOf::any);
   section.read_restriction("namespaces", "makes this an exception for all namespaces",
                            one.namespaces, read_name_globs, NameOf::namespace_name);
-  section.read("path", one.paths, read_suppressed_paths, one.code);
+  section.read("path", one.paths, read_suppressed_paths, one.may_lift);
   read_confirmed_change(section, one);
   if (const auto p = section.require("reason")) {
     one.reason = read_reason(*p).value_or("");

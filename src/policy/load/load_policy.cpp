@@ -41,7 +41,9 @@ void read_versions(const Location& location, TempoSettings& tempo) {
     const auto version = read_version(item);
     if (!version) continue;
     tempo.versions.push_back(version->version);
-    tempo.later = std::max(tempo.later, version->later);
+    if (is_later(version->fit))
+      tempo.later_fits[version->version] =
+          std::max(tempo.later_fits[version->version], version->fit);
     tempo.releases.push_back(tempo::release_of(item.node.text()));
   }
   std::ranges::sort(tempo.versions);

@@ -29,7 +29,6 @@ bool may_have_tenant(const std::string& finding_code) {
 bool finding_may_concern_path(const std::string& finding_code, const std::string& path) {
   // The path "retention" is not a setting of Tempo. It refers to the policy's limits on retention.
   if (path == retention_path) return finding_code.starts_with("tenants/");
-  if (is_newer_field(finding_code)) return true;
   if (finding_code.starts_with("config/"))
     return tempo::is_config_field(path) || tempo::is_config_section(path);
   return !matches_any({"annotation/*", "declared/*", "scan/*", "service/*", "tempo/*",
@@ -45,7 +44,7 @@ bool has_unmatchable_tenants_filter(const Suppression& suppression) {
 // Checks the last item of `paths`, which is the path that the user wrote. The other items are the
 // paths of the same setting in later versions of Tempo.
 bool has_unmatchable_path_filter(const Suppression& suppression) {
-  return !suppression.paths.empty() &&
+  return !suppression.paths.empty() && !suppression.may_lift &&
          !finding_may_concern_path(suppression.code, suppression.paths.back());
 }
 

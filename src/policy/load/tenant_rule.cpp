@@ -203,7 +203,7 @@ std::optional<tempo::ParsedVersion> read_version(const Location& location) {
   if (const auto remark = tempo::remark_if_later(*parsed))
     location.warning(code::policy_unknown_version,
                      "unknown Tempo version " + *text + ", " + *remark);
-  else if (parsed->fit == tempo::ParsedVersion::Fit::older)
+  else if (parsed->fit == tempo::Fit::older)
     location.warning(code::policy_unknown_version,
                      "unknown Tempo version " + *text + "; using " +
                          std::string(tempo::to_string(parsed->version)) + " instead");

@@ -48,8 +48,9 @@ struct TempoSettings {
       fallback;  // tempo.defaultVersion: for objects without a label
   // tempo.versions, ascending: what the operator runs; empty: not said.
   std::vector<tempo::Version> versions;
-  std::vector<std::string> releases;      // the same as "3.0", also those that are not known here
-  tempo::Later later = tempo::Later::no;  // the furthest that any of them is from its records
+  std::vector<std::string> releases;  // the same as "3.0", also those that are not known here
+  // This has an entry for each of `versions` that stands for a later release.
+  std::map<tempo::Version, tempo::Fit> later_fits;
   int replication_factor = 1;
   std::optional<bool> expand_env = false;  // nullopt: `auto`, files are read both ways
   std::optional<bool> legacy_overrides;    // nullopt: a tempo.yaml beside the tenants decides

@@ -43,6 +43,23 @@ const Suppression* find_suppression(const std::vector<Suppression>& all, std::st
   return found == all.end() ? nullptr : &*found;
 }
 
+tempo::IsLifted lifts_among(const std::vector<Suppression>& all,
+                            std::optional<std::string_view> namespace_name,
+                            std::optional<std::chrono::sys_seconds> now) {
+  std::vector<Suppression> lifts;
+  for (const Suppression& one : all) {
+    if (!one.may_lift) continue;
+    if (namespace_name && (one.has_expired(now) || !admits(one.namespaces, *namespace_name)))
+      continue;
+    lifts.push_back(
+        {.code = one.code, .tenants = one.tenants, .reason = {}, .until = {}, .paths = one.paths});
+  }
+  if (lifts.empty()) return {};
+  return [lifts](std::string_view code, std::string_view tenant, std::string_view path) {
+    return find_suppression(lifts, code, {.tenant = tenant, .path = path}, {}) != nullptr;
+  };
+}
+
 std::uint64_t cost_of(const std::vector<Suppression>& all) {
   constexpr std::uint64_t for_entry = 60;  // measured with callgrind, rounded up
   constexpr std::uint64_t for_confirmation = 1500;

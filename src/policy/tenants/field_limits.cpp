@@ -157,7 +157,8 @@ void check_listed_values(const Limit& limit, const tempo::FieldValue& value, Com
     std::string wrong;
     if (list_in(value))
       wrong = bad_items(value, is_good_item);
-    else if (!list.admits([&](const auto& listed) { return compare(listed, value) == 0; }))
+    else if (value.is_lifted ||
+             !list.admits([&](const auto& listed) { return compare(listed, value) == 0; }))
       wrong = "is " + shown(value);
     // The demand of a list of allowed values quotes the good items too.
     const auto is_unquoted = [&](const std::string& item) {
@@ -243,6 +244,7 @@ class LimitCheck {
   bool check_values() {
     if (!tempo::is_header_path(limit_.path)) {
       const auto* field = fields_.find(limit_.path);
+      if (!field) field = tenant_.lifted_value_at(limit_.path);
       if (field) check(*field);
       return field != nullptr;
     }

@@ -26,9 +26,9 @@ bool Ratchet::is_old(const Diagnostic& fault, const tempo::Tenant* tenant) const
   if (!view_.is_same_version && is_caused_by_version(fault, tenant)) return false;
   if (fault.code == code::tenants_too_many.code)
     return view_.after.tenants.size() <= view_.before.tenants.size();
-  if (view_.edits_every_tenant) return tenant == nullptr && !fault.counts_as_stopping();
+  if (view_.edits_every_tenant) return tenant == nullptr && !fault.stops_tempo();
   if (view_.is_same_text) return true;
-  if (fault.counts_as_stopping()) return false;
+  if (fault.stops_tempo()) return false;
   if (tenant == nullptr) return was_in_stored_file(fault);
   return sameness_of(tenant) >= (fault.from_policy ? same_fields : same_text);
 }
@@ -66,7 +66,7 @@ bool Ratchet::was_warned_of(const Diagnostic& warning, const tempo::Tenant* tena
 }
 
 bool Ratchet::tolerates_again(const Diagnostic& fault) const {
-  return fault.counts_as_stopping() ? is_old(fault, nullptr) : view_.is_on;
+  return fault.stops_tempo() ? is_old(fault, nullptr) : view_.is_on;
 }
 
 bool Ratchet::is_old(const tempo::UnlistedFinding& finding) const {

@@ -191,15 +191,8 @@ bool has_same_fields(const tempo::Tenant& before, const tempo::Tenant& after) {
 }
 
 bool has_same_unknowns(const tempo::Tenant& before, const tempo::Tenant& after) {
-  std::vector<tempo::Field> unknown_before = before.unknown_fields;
-  if (after.mistaken_paths.empty()) {
-    const std::set<std::string_view> repaired(before.mistaken_paths.begin(),
-                                              before.mistaken_paths.end());
-    std::erase_if(unknown_before,
-                  [&](const tempo::Field& field) { return repaired.contains(field.path); });
-  }
   return are_same_in_any_order(before.placeholders, after.placeholders) &&
-         are_same_in_any_order(unknown_before, after.unknown_fields) &&
+         are_same_in_any_order(before.unknown_fields, after.unknown_fields) &&
          before.unread_fields == after.unread_fields;
 }
 

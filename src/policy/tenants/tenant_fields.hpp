@@ -61,6 +61,7 @@ class TenantFields {
 
 // True if a reference may bring the field: one in place of a key or of a block around it.
 [[nodiscard]] inline bool may_be_set(const tempo::Tenant& fields, std::string_view path) {
+  if (fields.lifted_value_at(path) != nullptr) return true;
   return std::ranges::any_of(fields.placeholders, [&](const tempo::Field& block) {
     return block.path.empty() || is_at_or_below(path, block.path);
   });

@@ -15,6 +15,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/tempo/findings.hpp"
+#include "tempo_admission/tempo/settings.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -164,7 +165,8 @@ Excuse find_why_violation_only_warns(EvidenceSet evidence, Enforcement enforceme
   return evidence.has(Evidence::advice) ? Excuse::never_refused : Excuse::uncertain;
 }
 
-// Returns "ingestion.rate_limit_bytes" for the path "shop.ingestion.rate_limit_bytes".
+}  // namespace
+
 std::string_view path_without_tenant(const Diagnostic& problem) {
   const std::string_view path = problem.path;
   const bool starts_with_tenant =
@@ -172,8 +174,6 @@ std::string_view path_without_tenant(const Diagnostic& problem) {
   return starts_with_tenant ? path.substr(std::min(problem.tenant_name.size() + 1, path.size()))
                             : path;
 }
-
-}  // namespace
 
 FindingCollector FindingCollector::with_workload_mode(Mode mode) const {
   FindingCollector collector = *this;
@@ -185,7 +185,7 @@ Mode FindingCollector::mode_in_workload_review(const Finding& finding) const {
   const Mode rule_mode = finding.mode;
   if (!rollout_mode_) return rule_mode;
   // The new pods would not run, so a lenient mode of the rule for the file does not apply.
-  if (finding.what.counts_as_stopping()) return *rollout_mode_;
+  if (finding.what.stops_tempo()) return *rollout_mode_;
   // A loss of traces keeps its rule's mode, and so can be refused even if rollouts only warn.
   if (is_about_loss(finding.what) && *rollout_mode_ >= Mode::warn) return rule_mode;
   // In all other cases, the milder of the two modes applies.
@@ -205,9 +205,8 @@ bool FindingCollector::has_severity_override(const Diagnostic& problem) const {
   return model_.severities.contains(problem.code);
 }
 
-bool FindingCollector::is_upheld_mistake(const Diagnostic& problem) const {
-  return problem.is_named_mistake &&
-         severity_in_policy(model_, problem, Severity::error) == Severity::error;
+tempo::IsLifted FindingCollector::lifts() const {
+  return lifts_among(model_.suppressions, namespace_name_, now_);
 }
 
 // Evidence that lowers a severity wins over evidence that raises it.
@@ -241,7 +240,6 @@ Severity FindingCollector::severity_of(const tempo::UnlistedFinding& problem) co
 void FindingCollector::weigh(Finding& finding) const {
   Diagnostic& problem = finding.what;
   const Outcomes outcomes(finding.evidence, write_);
-  problem.is_named_mistake = is_upheld_mistake(problem);
   if (problem.impact == Impact::minor && has_severity_override(problem))
     problem.impact = Impact::ordinary;
   if (finding.evidence.has(Evidence::one_reading)) doubt_outage(problem);
@@ -293,8 +291,9 @@ bool FindingCollector::suppresses(const Diagnostic& problem) const {
 bool FindingCollector::suppresses(const tempo::UnlistedFinding& problem,
                                   std::string_view tenant) const {
   const Concern concern{.tenant = tenant, .namespace_name = namespace_name_};
-  return !problem.stops_tempo() &&
-         find_suppression(model_.suppressions, problem.code, concern, now_) != nullptr;
+  return problem.lift == Lift::applied ||
+         (!problem.stops_tempo() &&
+          find_suppression(model_.suppressions, problem.code, concern, now_) != nullptr);
 }
 
 bool FindingCollector::is_error_for(const FindingInfo& info, std::string_view tenant,

@@ -53,6 +53,7 @@ struct RuleResult {
   // This is the version of Tempo for which the rule has read the files, if that matters.
   std::optional<tempo::Version> tempo_version = {};
   VersionSource tempo_version_from = VersionSource::fallback;
+  tempo::Fit tempo_fit = tempo::Fit::exact;
 };
 
 }  // namespace tempo_admission::policy

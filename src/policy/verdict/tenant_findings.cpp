@@ -23,8 +23,7 @@ bool is_outside_cap(const Diagnostic& what) {
 }
 
 TenantFindings::Weight weight(const Finding& finding) {
-  if (finding.what.counts_as_stopping() || is_outside_cap(finding.what))
-    return TenantFindings::heaviest;
+  if (finding.what.stops_tempo() || is_outside_cap(finding.what)) return TenantFindings::heaviest;
   if (finding.what.severity == Severity::error) return TenantFindings::of_error;
   return finding.what.is_old ? TenantFindings::of_old : TenantFindings::of_warning;
 }

@@ -109,7 +109,7 @@ void check_decoded(GoNode root, const DecodedConfig& config, const ConfigSetting
   check_changed_defaults(reading);
   if (!report.tempo_rejects()) check_nulls(reading);
   // Nothing is known of the rules of an older release.
-  if (depth == Depth::verdict || settings.is_older) return;
+  if (depth == Depth::verdict || settings.fit == Fit::older) return;
   // Who plans an upgrade wants to know all that ends Tempo, not only what ends it first.
   if (!report.tempo_rejects() || settings.upgraded_from) {
     if (!report.tempo_rejects()) check_bare_durations(config.stored, reading);
@@ -147,9 +147,8 @@ std::optional<bool> verdict(const GoDocument& document, const Report& report,
   if (report.tempo_rejects()) return false;
   if (document.outcome() == yaml::GoOutcome::limited || settings.yaml.effort->is_spent())
     return std::nullopt;
-  constexpr std::array unknown = {&code::config_newer_field,   &code::config_older_field,
-                                  &code::config_leaving_field, &code::config_open_structure,
-                                  &code::env_yaml_syntax,      &code::yaml_too_deep};
+  constexpr std::array unknown = {&code::config_older_field, &code::config_open_structure,
+                                  &code::env_yaml_syntax, &code::yaml_too_deep};
   const bool is_unknown = std::any_of(unknown.begin(), unknown.end(), [&](const FindingInfo* info) {
     return report.holds(info->code);
   });
@@ -189,7 +188,7 @@ void report_enterprise(GoNode key, const ConfigSettings& settings, FileResult& j
 
 FileResult judge_parsed(const ConfigDocument& file, const ConfigSettings& settings, Depth depth) {
   Report report = file.report;
-  report.allow_for_later(settings);
+  report.judge_for(settings);
   report.versions().same_findings = {};  // the rules read defaults, which differ
   const GoNode root = file.tree.root();
   const bool is_parsed = file.tree.outcome() == yaml::GoOutcome::accepted;
@@ -228,8 +227,8 @@ FileResult judge_config_of_any(std::string_view text, const ConfigSettings& give
   if (settings.yaml.effort == nullptr) settings.yaml.effort = &own;
   const auto file = parse_config(text, settings);
   auto newest = judge_parsed(*file, settings, Depth::findings);
-  settings.is_newer = false;
-  settings.later = Later::no;
+  // Only the newest version may stand for a later one.
+  settings.fit = std::min(settings.fit, Fit::unknown);
   FileResult older;
   search_versions(given.version, others, newest, [&](Version version, Depth depth) -> FileResult& {
     settings.version = version;

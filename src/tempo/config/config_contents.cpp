@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "tempo/config/config_document.hpp"
+#include "tempo/config/config_findings.hpp"
 #include "tempo/config/config_text.hpp"
 #include "tempo/config/decoded_config.hpp"
 #include "tempo/config/start/start_rule.hpp"
@@ -312,8 +313,14 @@ bool is_flat_default(std::string_view path, const std::vector<std::string_view>&
   return path.starts_with(defaults_prefix) && is_one_of(legacy_overrides, names);
 }
 
-void add_fields(const std::vector<Stored>& stored, const ConfigSettings& settings,
-                ConfigContents& contents) {
+FieldValue opaque_value(std::uint64_t digest, GoNode node, const std::vector<GoNode>& lifted) {
+  return std::ranges::count(lifted, node) > 0
+             ? lifted_value(std::to_string(digest), position_of(node))
+             : hidden_value(digest, position_of(node));
+}
+
+void add_fields(const std::vector<Stored>& stored, const std::vector<GoNode>& lifted,
+                const ConfigSettings& settings, ConfigContents& contents) {
   Effort& effort = *settings.yaml.effort;
   const auto values = last_values(stored);
   for_each_field(leads_to_one_of(values), [&](const FieldRow& row,
@@ -335,7 +342,7 @@ void add_fields(const std::vector<Stored>& stored, const ConfigSettings& setting
         contents.credentials.push_back({path, position_of(node)});
     } else {
       OpaqueReader reader_of_value(path, effort, contents.credentials);
-      value = hidden_value(reader_of_value.digest_of(node), position_of(node));
+      value = opaque_value(reader_of_value.digest_of(node), node, lifted);
     }
     // Without the flag, it is text that its author meant to be expanded.
     value->has_placeholder =
@@ -429,12 +436,33 @@ DecodedConfig decode_as_nearest(GoNode root, const std::vector<GoNode>& leaving,
     auto decoded = decode_config(root, leaving, settings);
     std::erase_if(versions, [&](Version other) { return decoded.decoded_alike.contains(other); });
     if (decoded.is_cut_short || decoded.faults.size() >= fewest) continue;
-    fewest = std::exchange(decoded.faults, {}).size();
+    fewest = decoded.faults.size();
     best = std::move(decoded);
     contents.version = settings.version;
   }
   contents.is_decoded = fewest == 0 && !root.is_null();
+  if (best.faults.empty() || !(is_later(settings.fit) || settings.is_lifted)) return best;
+  // The faults may be new names, or be lifted by the policy.
+  settings.version = contents.version;
+  Report report(0, 0);
+  report.judge_for(settings);
+  report_faults(best.faults, settings, report);
+  contents.is_decoded = !report.tempo_rejects();
   return best;
+}
+
+// Returns the values whose wrong type the policy lifts. In place of a section, such a value may set
+// any of its fields, so it is added to the open places too.
+std::vector<GoNode> take_lifted_values(const ConfigSettings& settings, DecodedConfig& config) {
+  std::vector<GoNode> lifted;
+  for (const ConfigFault& fault : config.faults) {
+    if (fault.kind != Fault::Kind::wrong_type || lifted.size() == DecodedConfig::max_open ||
+        !settings.lifts(code::config_wrong_type.code, {}, fault.path))
+      continue;
+    lifted.push_back(fault.node);
+    if (is_config_section(fault.path)) config.open.push_back({{.node = fault.node}, fault.path});
+  }
+  return lifted;
 }
 
 }  // namespace
@@ -455,8 +483,8 @@ ConfigContents config_contents(std::string_view text, const ConfigSettings& give
   const GoNode root = file->tree.root();
   contents.is_beyond_limits = file->tree.outcome() == yaml::GoOutcome::limited;
   if (!root || file->tree.outcome() != yaml::GoOutcome::accepted) return contents;
-  const auto best = decode_as_nearest(root, file->leaving, settings, others, contents);
-  add_fields(best.stored, settings, contents);
+  auto best = decode_as_nearest(root, file->leaving, settings, others, contents);
+  add_fields(best.stored, take_lifted_values(settings, best), settings, contents);
   add_zeroed(best.stored, *settings.yaml.effort, contents);
   add_open_places(best.open, text, *settings.yaml.effort, contents);
   relocate(expanded, contents);

@@ -6,7 +6,6 @@
 #include <string_view>
 #include <vector>
 
-#include "tempo/config/unknown_key.hpp"
 #include "tempo/findings/later_release.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
@@ -14,7 +13,6 @@
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo/strict/types/type_reader.hpp"
 #include "tempo_admission/base/effort.hpp"
-#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
@@ -61,15 +59,14 @@ void report_unknown_field(const ConfigFault& fault, const ConfigSettings& settin
   }
   const VersionSet having = fault.fields.versions_with(fault.node.as_string());
   report.versions().note_field(settings.version, having);
-  const FindingInfo* info = &code::config_unknown_field;
-  if (may_have_more_fields(settings) &&
-      may_be_new_field(objection_to(fault, settings.version), settings))
-    info = &code::config_newer_field;
-  if (having.empty() && settings.is_older) info = &code::config_older_field;
-  report.add_unknown_field(*info, position_of(fault.node), Path{.name = fault.path}, [&] {
+  const bool may_be_new = is_later(settings.fit) && may_be_new_field(fault, settings.version);
+  const FindingInfo info = having.empty() && settings.fit == Fit::older
+                               ? code::config_older_field
+                               : about_name(code::config_unknown_field, may_be_new, NewName::field);
+  report.add(info, position_of(fault.node), Path{.name = fault.path}, [&] {
     constexpr std::uint64_t for_search = 280'000;  // instructions: it looks at all fields
     if (!settings.yaml.effort->spend(steps_of(for_search), "describing what is wrong"))
-      return unexplained_field("unknown field " + quoted_excerpt(fault.node.as_string()));
+      return Message{"unknown field " + quoted_excerpt(fault.node.as_string()), ""};
     return unknown_key_words(fault, settings, search).quoting({fault.node.as_string()});
   });
 }
@@ -86,18 +83,6 @@ bool has_other_readers(const ConfigFault& fault, Version version) {
   });
 }
 
-// The types that take only some texts have come to take more, so a later release may take this one.
-FindingInfo wrong_type_of(const ConfigFault& fault, const ConfigSettings& settings) {
-  FindingInfo info = code::config_wrong_type;
-  if (settings.may_be_later() && fault.slot.type != nullptr &&
-      fault.node.kind() == yaml::NodeKind::scalar &&
-      is_one_of(fault.slot.type->name,
-                {"backend.Encoding", "config.TLSVersion", "log.Level", "model.LabelName",
-                 "model.LabelNames", "relabel.Action", "relabel.Regexp"}))
-    info.cause = Cause::not_allowed;
-  return info;
-}
-
 void report_fault(const ConfigFault& fault, const ConfigSettings& settings, Search search,
                   Report& report) {
   const Path path{.name = fault.path};
@@ -112,13 +97,14 @@ void report_fault(const ConfigFault& fault, const ConfigSettings& settings, Sear
                        "combine them, or keep one"};
       });
     case Fault::Kind::wrong_type:
-      return report.add(wrong_type_of(fault, settings), position, path, [&] {
-        return fault.is_too_long ? long_value_message(fault.node) : wrong_type_words(fault);
-      });
+      return report.add(
+          about_name(code::config_wrong_type, fault.may_be_new_name), position, path, [&] {
+            return fault.is_too_long ? long_value_message(fault.node) : wrong_type_words(fault);
+          });
     case Fault::Kind::refused_block:
-      return report.add(code::config_invalid_block, position, path, [&] {
-        return Message{fault.message, fault.hint}.quoting({fault.quoted_value});
-      });
+      return report.add(
+          about_name(code::config_invalid_block, fault.may_be_new_name), position, path,
+          [&] { return Message{fault.message, fault.hint}.quoting({fault.quoted_value}); });
     default:
       return report.add(yaml_fault(fault, path));
   }

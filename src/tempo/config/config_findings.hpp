@@ -13,6 +13,9 @@ namespace tempo_admission::tempo {
 void report_faults(const std::vector<ConfigFault>& faults, const ConfigSettings& settings,
                    Report& report);
 
+// Returns false if the unknown key is an evident mistake, whichever release reads it.
+[[nodiscard]] bool may_be_new_field(const ConfigFault& fault, Version version);
+
 // What became of an unknown field, where it belongs, or which one was meant. A thorough search
 // costs about 1e6 instructions.
 [[nodiscard]] Message unknown_key_words(const ConfigFault& fault, const ConfigSettings& settings,

@@ -33,6 +33,8 @@ constexpr auto gone_rows = std::to_array<GoneField>({
     {"*.redis.master_name", "3.1", "", no_sentinel},
     {"*.redis.sentinel_password", "3.1", "", no_sentinel},
     {"*.redis.sentinel_username", "3.1", "", no_sentinel},
+    {"metrics_generator.processor.span_metrics.subprocessors", "3.1", "",
+     "remove it; choose metrics with processors such as span-metrics-count"},
     // Blocks that went with 3.0's new architecture.
     {"compactor",
      "3.0",

@@ -12,7 +12,6 @@
 #include "tempo/config/decoded_config.hpp"
 #include "tempo/config/field_places.hpp"
 #include "tempo/config/gone_fields.hpp"
-#include "tempo/config/unknown_key.hpp"
 #include "tempo/findings/foreign_fields.hpp"
 #include "tempo/findings/later_release.hpp"
 #include "tempo/findings/messages.hpp"
@@ -120,7 +119,10 @@ std::optional<Message> version_words(const ConfigFault& fault, Version version) 
   const VersionSet versions = fault.fields.versions_with(name);
   const VersionSet later = versions & VersionSet::since(version);
   if (!later.empty()) return later_words(name, path, later.first(), version);
-  return gone_message(exact_name(versions.end()));
+  Message words = gone_message(exact_name(versions.end()));
+  if (!is_gone(versions, version))
+    words.message = "only Tempo " + list_of(versions) + " has the field " + quoted_excerpt(name);
+  return words;
 }
 
 // A mapping that has fields of a tenant, in whatever format.
@@ -255,7 +257,7 @@ std::optional<std::string_view> nearest_field(const ConfigFault& fault, Version 
 void add_nearest_field(const ConfigFault& fault, std::string_view nearest, Message& words) {
   const auto name = fault.node.as_string();
   if (const auto hint = contrast_hint(name, nearest)) {
-    words = unexplained_field(words.message, *hint);
+    words = {words.message, *hint};
     return;
   }
   words.hint = "did you mean " + quoted_excerpt(nearest) + "?";
@@ -301,23 +303,18 @@ std::optional<Message> foreign_file_words(const ConfigFault& fault) {
 }  // namespace
 
 // The defaults are a tenant's limits, so the rule for tenants decides there.
-Objection objection_to(const ConfigFault& fault, Version version) {
+bool may_be_new_field(const ConfigFault& fault, Version version) {
   const auto name = fault.node.as_string();
   const VersionSet having = fault.fields.versions_with(name);
   const auto path = without_items(fault.path);
   const auto* gone = having.empty() ? find_gone_field(path) : nullptr;
-  if (is_gone(having, version) || (gone != nullptr && gone->path == path)) return Objection::gone;
+  if (is_gone(having, version) || (gone != nullptr && gone->path == path)) return false;
   if (const FieldSpec* section = section_of_defaults(fault)) {
     const yaml::GoEntry entry{fault.node, fault.value, false};
     const UnknownKey key{*section, fault.mapping, entry, version, Format::scoped, Search::quick};
-    if (const Objection of_tenants = objection_to(key, explain_unknown(key));
-        of_tenants != Objection::none)
-      return of_tenants;
+    if (!may_be_new_field(key, explain_unknown(key))) return false;
   }
-  if (is_of_tenants(fault, version)) return Objection::misplaced_limit;
-  const auto is_meant = [&](std::string_view known) { return is_near_miss(name, known); };
-  return std::ranges::any_of(names_of(fault, version), is_meant) ? Objection::near_miss
-                                                                 : Objection::none;
+  return !is_of_tenants(fault, version) && may_be_new_name(name, names_of(fault, version));
 }
 
 Message unknown_key_words(const ConfigFault& fault, const ConfigSettings& settings, Search search) {
@@ -341,8 +338,7 @@ Message unknown_key_words(const ConfigFault& fault, const ConfigSettings& settin
   if (const auto* flat = limits.legacy().child(name); flat != nullptr)
     add_place_of_limit(limits.find(flat->path), fault.value, version, words);
   const auto names = names_of(fault, version);
-  words.is_unexplained = words.hint.empty();
-  if (words.is_unexplained && names.size() <= max_listed && !names.empty())
+  if (words.hint.empty() && names.size() <= max_listed && !names.empty())
     words.hint = "supported fields: " + joined(names);
   return words;
 }

@@ -135,6 +135,7 @@ std::optional<Setting> EffectiveConfig::setting_from_file(std::string_view field
 std::optional<Setting> EffectiveConfig::setting_from_tenant(const Tenant& block,
                                                             std::string_view field) const {
   const Field* tenant_field = block.field(field);
+  if (tenant_field == nullptr) tenant_field = block.lifted_value_at(field);
   auto setting = tenant_field != nullptr
                      ? setting_from_value(tenant_field->value, sources_.containers)
                      : unknown_setting_if_variable_covers_field(block.placeholders, field,

@@ -91,6 +91,7 @@ Setting setting_from_value(const FieldValue& value, Containers containers) {
     setting.number = *is_on ? 1 : 0;
   else
     setting.text = text_of_value(value);
+  if (value.is_lifted) setting.missing = lifted_unreadable_value;
   setting.value = value.value;
   return setting;
 }

@@ -56,8 +56,8 @@ struct UnknownField {
 // The result borrows the key: use it at once.
 [[nodiscard]] UnknownField explain_unknown(const UnknownKey& key);
 
-// What speaks against the key being a field of a later release.
-[[nodiscard]] Objection objection_to(const UnknownKey& key, const UnknownField& unknown);
+// Returns false for an evident mistake: a removed field, a limit outside its section, or a typo.
+[[nodiscard]] bool may_be_new_field(const UnknownKey& key, const UnknownField& unknown);
 
 // What to do with an entry that belongs in another section, so that several can follow it:
 // "move it into 'ingestion' as 'rate_limit_bytes'". `path` is that of its new place.

@@ -20,6 +20,7 @@ struct Path {
 
   [[nodiscard]] Path below(std::string_view child) const { return {this, child, no_item}; }
   [[nodiscard]] Path at(std::size_t index) const { return {this, {}, index}; }
+  [[nodiscard]] const Path& root() const { return parent == nullptr ? *this : parent->root(); }
   // "team-a.storage.parquet_dedicated_columns[2].name"; each name is cut at 256 bytes.
   [[nodiscard]] std::string text() const;
 

@@ -7,6 +7,7 @@
 #include "tempo/findings/later_release.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/member_contents.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/block_lines.hpp"
@@ -56,15 +57,17 @@ UnlistedFinding unlisted_form(const Diagnostic& what, std::string_view code) {
           .tenant = what.tenant,
           .severity = what.severity,
           .tempo_rejects = what.tempo_rejects,
-          .tempo_fatal = what.tempo_fatal};
+          .tempo_fatal = what.tempo_fatal,
+          .lift = what.lift};
 }
 
-UnlistedFinding unlisted_form(const FindingInfo& code, Position position) {
+UnlistedFinding unlisted_form(const FindingInfo& code, Position position, Lift lift) {
   return {.code = code.code,
           .position = position,
           .severity = severity_of(code.effect),
           .tempo_rejects = is_refused(code.effect),
-          .tempo_fatal = fatal_of(code.effect)};
+          .tempo_fatal = fatal_of(code.effect),
+          .lift = lift};
 }
 
 UnlistedFinding repeat_of(UnlistedFinding finding) {
@@ -72,21 +75,12 @@ UnlistedFinding repeat_of(UnlistedFinding finding) {
   return finding;
 }
 
-bool is_doubtful_for_later(const FindingInfo& code) {
-  return is_newer_field(code.code) || may_be_relaxed(code) || is_about_new_name(code.code);
-}
-
-// Removing a field that the running Tempo has would change what it does, such as turn TLS off.
-void word_as_of_later_release(Diagnostic& what) {
-  what.message += "; yours may be a later one";
-  what.hint = "keep it if your Tempo has it; the tag of its image says which version runs";
-}
-
-void add_way_past_refusal(Diagnostic& what) {
-  if (!what.hint.empty()) what.hint += what.hint.ends_with('?') ? " " : "; ";
-  what.hint +=
-      "if this field is right, suppress the finding by its path, or lower its severity in the "
-      "policy";
+// These warnings are about a name too, such as that of a processor.
+bool warns_of_unknown_name(std::string_view code) {
+  return is_one_of(
+      code, {code::overrides_unknown_processor.code, code::overrides_intrinsic_dimension.code,
+             code::overrides_filter_policy.code, code::overrides_unchecked_value.code,
+             code::config_ast_transformation.code});
 }
 
 }  // namespace
@@ -98,30 +92,39 @@ Message Message::quoting(std::initializer_list<std::string_view> values) && {
   return std::move(*this);
 }
 
-void Report::allow_for_later(const TempoProcess& process) {
-  if (process.may_be_later()) judged_as_ = process.version;
-  is_newer_ = process.is_newer;
+std::pair<FindingInfo, Lift> Report::weigh(const FindingInfo& code, const Path& path) const {
+  const Fit fit = process_ == nullptr ? Fit::exact : process_->fit;
+  FindingInfo info = for_release(code, fit);
+  const bool is_in_tenant = tenant_ != no_tenant;
+  const bool has_path = is_in_tenant ? path.parent != nullptr : path.parent || !path.name.empty();
+  if (fit < Fit::unknown || info.effect == Effect::warning || !has_path || !rests_on_records(info))
+    return {info, Lift::impossible};
+  if (!process_->is_lifted) return {info, Lift::possible};
+  const std::string tenant = is_in_tenant ? path.root().text() : "";
+  if (!process_->lifts(info.code, tenant,
+                       path.text().substr(tenant.empty() ? 0 : tenant.size() + 1)))
+    return {info, Lift::possible};
+  info.effect = Effect::warning;
+  return {info, Lift::applied};
 }
 
-FindingInfo Report::weighed(const FindingInfo& code) const {
-  FindingInfo info = code;
-  if (judged_as_ && may_be_relaxed(code)) info.effect = Effect::warning;
-  return info;
-}
-
+// Removing a field that the running Tempo has would change what it does, such as turn TLS off.
 void Report::word_for_later(const FindingInfo& code, Entry& entry) const {
-  const bool is_newer = is_newer_field(code.code);
-  if (is_newer && code.effect == Effect::error) return add_way_past_refusal(entry.what);
-  if (is_newer && entry.repair.is_unexplained)
-    entry.what.message += "; it may be new in your Tempo";
-  else if (is_newer && entry.what.detail == Detail::advises_removal)
-    word_as_of_later_release(entry.what);
-  else if (judged_as_ && is_doubtful_for_later(code))
-    entry.what.message += " (in Tempo " + exact_name(*judged_as_) + "; a later one may differ)";
-  else
+  Diagnostic& what = entry.what;
+  if (process_ == nullptr || !is_later(process_->fit)) return;
+  const bool may_add_values = process_->fit != Fit::later_patch;
+  if (code.new_name == NewName::none && !(may_add_values && warns_of_unknown_name(code.code)))
     return;
+  if (may_add_values && what.detail == Detail::advises_removal) {
+    what.message += "; yours may be a later one";
+    what.hint = "keep it if your Tempo has it; the tag of its image says which version runs";
+  } else if (code.new_name == NewName::field && what.severity == Severity::warning) {
+    what.message += "; it may be new in your Tempo";
+  } else {
+    what.message += " (in Tempo " + exact_name(process_->version) + "; a later one may differ)";
+  }
   if (std::exchange(entry.repair, {}).has_edit())
-    entry.what.no_edits_because = "this Tempo may accept it as it is";
+    what.no_edits_because = "this Tempo may accept it as it is";
 }
 
 bool Report::has_place(const UnlistedFinding& finding) const {
@@ -150,11 +153,8 @@ bool Report::admit(const UnlistedFinding& finding) {
 }
 
 // After many repeats, a finding with a known code and position is taken for one without its words.
-bool Report::admit(const FindingInfo& code, Position position) {
-  const auto unlisted = unlisted_form(weighed(code), position);
-  const bool is_doubted = code.stops_tempo() && !unlisted.stops_tempo();
-  may_stop_ = may_stop_ || is_doubted;
-  may_reject_ = may_reject_ || (is_doubted && is_refused(code.effect));
+bool Report::admit(const FindingInfo& code, Position position, Lift lift) {
+  const auto unlisted = unlisted_form(code, position, lift);
   if (!admit(unlisted)) return false;
   if (repeats_ <= max_repeats || !index_of(code, position)) return true;
   ++repeats_;
@@ -168,11 +168,12 @@ std::optional<std::size_t> Report::index_of(const FindingInfo& code, Position po
   return std::nullopt;
 }
 
-void Report::keep(const FindingInfo& code, Position position, std::string path, Message words) {
-  Entry entry{.what = diagnostic(weighed(code), position, std::move(words.message), words.hint,
-                                 std::move(path)),
-              .code = code.code,
-              .repair = std::move(words)};
+void Report::keep(const FindingInfo& code, Position position, std::string path, Message words,
+                  Lift lift) {
+  Entry entry{
+      .what = diagnostic(code, position, std::move(words.message), words.hint, std::move(path)),
+      .code = code.code,
+      .repair = std::move(words)};
   entry.what.hint_paths = std::move(entry.repair.hint_paths);
   entry.what.offending_value = std::move(entry.repair.offending_value);
   entry.what.names_tenant = entry.repair.names_tenant;
@@ -180,24 +181,9 @@ void Report::keep(const FindingInfo& code, Position position, std::string path, 
   if (entry.repair.fix) entry.what.correction = entry.repair.fix->replacement;
   entry.what.detail = entry.repair.detail;
   entry.what.impact = entry.repair.impact.value_or(code.impact);
-  entry.what.is_named_mistake =
-      is_newer_field(code.code) && code.effect == Effect::error && !entry.repair.is_unexplained;
+  entry.what.lift = lift;
   word_for_later(code, entry);
   keep(std::move(entry));
-}
-
-// The words decide the severity, so they are made even for a finding beyond the cap.
-bool Report::add_unknown_field(FindingInfo code, Position position, const Path& path,
-                               const std::function<Message()>& make_message, FieldLevel level) {
-  if (!is_newer_field(code.code) || judged_as_) {
-    add(code, position, path, make_message);
-    return false;
-  }
-  Message words = make_message();
-  const bool is_named_mistake = !words.is_unexplained;
-  if (is_named_mistake || level == FieldLevel::section_of_tenant) code.effect = Effect::error;
-  add(code, position, path, [&] { return std::move(words); });
-  return is_named_mistake;
 }
 
 void Report::add(Diagnostic diagnostic) {
@@ -210,7 +196,6 @@ void Report::keep(Entry&& entry) {
   Diagnostic& what = entry.what;
   what.tenant = tenant_;
   what.part = part_;
-  if (is_newer_) doubt_outage(what);
   const auto [seen, is_new] =
       seen_.try_emplace(std::to_string(part_) + ':' + std::to_string(key_of(what.position)) + ':' +
                             what.code + ':' + what.*identity_,

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
-#include <functional>
 #include <initializer_list>
 #include <optional>
 #include <set>
@@ -29,8 +28,6 @@
 
 namespace tempo_admission::tempo {
 
-enum class FieldLevel : bool { other, section_of_tenant };
-
 // What is wrong, and how to fix it.
 struct Message {
   std::string message;
@@ -45,8 +42,6 @@ struct Message {
   std::string new_entry = {};                // "name: value", for the mapping whose key this is
   std::vector<std::string> hint_paths = {};  // as in Diagnostic
   Detail detail = Detail::none;
-  // Of an unknown field: no misspelling, other place or other product explains it.
-  bool is_unexplained = false;
   std::optional<Impact> impact = std::nullopt;  // in place of that in the code's row
   std::string offending_value = {};             // as in Diagnostic
   bool names_tenant = false;                    // as in Diagnostic
@@ -74,10 +69,6 @@ struct Message {
   [[nodiscard]] bool has_edit() const { return fix || edits_entries(); }
 };
 
-[[nodiscard]] inline Message unexplained_field(std::string message, std::string hint = {}) {
-  return {.message = std::move(message), .hint = std::move(hint), .is_unexplained = true};
-}
-
 // Not thread-safe: one report per judgement.
 class Report {
  public:
@@ -90,26 +81,28 @@ class Report {
                   std::string Diagnostic::* identity = &Diagnostic::message)
       : max_diagnostics_(max_diagnostics), error_cap_(error_cap), identity_(identity) {}
 
-  // If this Tempo may be later than the records, all further findings that it may not share become
-  // warnings without edits, and leave the verdict open: see later_release.hpp.
-  void allow_for_later(const TempoProcess& process);
+  // Weighs all further findings for this Tempo, which must outlive the report. If the records do
+  // not cover it, an error may become a warning (see later_release.hpp), or the policy may lift it.
+  void judge_for(const TempoProcess& process) { process_ = &process; }
 
   // `make_message` returns the Message and is called only if the finding will be kept.
   template <class MakeMessage>
   void add(const FindingInfo& code, Position position, const Path& path,
            MakeMessage&& make_message) {
-    if (admit(code, position)) keep(code, position, path.text(), make_message());
+    const auto [info, lift] = weigh(code, path);
+    may_stop_ = may_stop_ || (code.stops_tempo() && !info.stops_tempo());
+    may_reject_ = may_reject_ || (is_refused(code.effect) && !info.stops_tempo());
+    if (admit(info, position, lift)) keep(info, position, path.text(), make_message(), lift);
   }
-  // As add(). The records of a release that is known only from before its tag lack few fields. For
-  // such a release, a `newer-field` that a mistake explains is an error, which a policy may lower.
-  // So is any section of a tenant, since those are rarely added. Returns whether the field is a
-  // named mistake.
-  bool add_unknown_field(FindingInfo code, Position position, const Path& path,
-                         const std::function<Message()>& make_message,
-                         FieldLevel level = FieldLevel::other);
-  // The two steps of add(). If admit() returns false, it has noted the finding as unlisted.
-  [[nodiscard]] bool admit(const FindingInfo& code, Position position);
-  void keep(const FindingInfo& code, Position position, std::string path, Message words);
+  // Returns whether add() would report that the finding stops this Tempo.
+  [[nodiscard]] bool stops_tempo(const FindingInfo& code, const Path& path) const {
+    return weigh(code, path).first.stops_tempo();
+  }
+  // The last two steps of add(). If admit() returns false, it has noted the finding as unlisted.
+  [[nodiscard]] bool admit(const FindingInfo& code, Position position,
+                           Lift lift = Lift::impossible);
+  void keep(const FindingInfo& code, Position position, std::string path, Message words,
+            Lift lift = Lift::impossible);
 
   // True if a finding has this code, listed or not.
   [[nodiscard]] bool holds(std::string_view code) const;
@@ -150,7 +143,7 @@ class Report {
 
   [[nodiscard]] std::optional<std::size_t> index_of(const FindingInfo& code,
                                                     Position position) const;
-  [[nodiscard]] FindingInfo weighed(const FindingInfo& code) const;
+  [[nodiscard]] std::pair<FindingInfo, Lift> weigh(const FindingInfo& code, const Path& path) const;
   void word_for_later(const FindingInfo& code, Entry& entry) const;
   void make_edits(std::span<const std::string_view> parts);
   void edit_entries(const LineIndex& lines, const std::vector<Entry*>& entries) const;
@@ -166,10 +159,10 @@ class Report {
   TenantRegexes regexes_;
   bool tempo_rejects_ = false;
   bool tempo_ends_ = false;
-  std::optional<Version> judged_as_;  // if this Tempo may be a later one
-  bool may_reject_ = false;           // `judged_as_` does, by a rule that may have been relaxed
+  const TempoProcess* process_ = nullptr;
+  // The recorded release rejects the file, or stops, for a reason that this Tempo may not share.
+  bool may_reject_ = false;
   bool may_stop_ = false;
-  bool is_newer_ = false;  // an unknown minor release may run differently, so no outage is certain
   VersionNotes versions_;
   std::size_t more_ = 0;
   std::size_t errors_ = 0;

@@ -33,17 +33,21 @@ std::string place_beside(const UnknownKey& key, std::string_view section) {
   return section.empty() ? " directly in the tenant" : " in " + quoted_excerpt(section);
 }
 
+std::vector<std::string_view> names_in_section(const UnknownKey& key) {
+  std::vector<std::string_view> names;
+  for (const auto& child : key.own_section().children)
+    if (child.known_to(key.version)) names.push_back(child.name);
+  return names;
+}
+
 Message without_near_field(const UnknownKey& key, const std::string& message) {
   if (key.is_in_tenant() && is_scoped_tenant(key.entry.value))
     return {message,
             "the limits are one level too deep: keep either " + quoted_excerpt(key.name()) +
                 " or the key above it as the tenant's name, remove the other line, and indent the "
                 "rest one level less"};
-  std::vector<std::string_view> names;
-  for (const auto& child : key.own_section().children)
-    if (child.known_to(key.version)) names.push_back(child.name);
-  return unexplained_field(
-      message, names.size() <= max_names_shown ? "supported fields: " + joined(names) : "");
+  const auto names = names_in_section(key);
+  return {message, names.size() <= max_names_shown ? "supported fields: " + joined(names) : ""};
 }
 
 // "in 'ingestion'", "in a tenant".
@@ -173,8 +177,7 @@ Message unknown_message(const UnknownKey& key) {
   if (meant.spec == nullptr) return without_near_field(key, words.message);
   const auto path = name_in(key.format, *meant.spec);
   const auto name = last_of(path);
-  if (const auto hint = contrast_hint(key.name(), name))
-    return unexplained_field(words.message, *hint);
+  if (const auto hint = contrast_hint(key.name(), name)) return {words.message, *hint};
   // Whole, unlike quoted(): it is there to be copied.
   words.hint = "did you mean '" + std::string(name) + '\'';
   if (!meant.is_here) words.hint += place_beside(key, parent_of(path));
@@ -264,20 +267,14 @@ UnknownField explain_unknown(const UnknownKey& key) {
   return {code::overrides_unknown_field, as_unknown};
 }
 
-Objection objection_to(const UnknownKey& key, const UnknownField& unknown) {
+bool may_be_new_field(const UnknownKey& key, const UnknownField& unknown) {
   if (is_gone(unknown.versions, key.version) || find_retired_field(key.name()) != nullptr)
-    return Objection::gone;
-  const auto is_meant = [&](const FieldSpec& field) {
-    return field.known_to(key.version) && is_near_miss(key.name(), field.name);
-  };
-  // Processors take over each other's names: service graphs got `filter_policies`. So do sections:
-  // grafana/tempo 01b93d22 has a second `forwarder`.
+    return false;
+  // Processors take over each other's names: service graphs got `filter_policies`.
   if (!key.section.path.starts_with("metrics_generator.processor.") &&
       Schema::compiled_in().has_name(key.name()) && !fields_named(key).empty())
-    return key.entry.value.kind() == yaml::NodeKind::mapping ? Objection::misplaced_section
-                                                             : Objection::misplaced_limit;
-  return std::ranges::any_of(key.own_section().children, is_meant) ? Objection::near_miss
-                                                                   : Objection::none;
+    return false;
+  return may_be_new_name(key.name(), names_in_section(key));
 }
 
 }  // namespace tempo_admission::tempo

@@ -68,8 +68,17 @@ std::optional<yaml::ScalarFix> root_fix(GoNode root, GoNode key, GoNode value) {
   return yaml::ScalarFix{std::string(key.source().text()), std::string(root_key)};
 }
 
+// Only a key beside the tenants can be new, and not if it is a tenant or one of its limits.
+bool may_be_new_root_key(GoNode root, std::string_view name, GoNode value) {
+  constexpr std::array<std::string_view, 2> known = {root_key, "defaults"};
+  return root.size() > 1 && !is_scoped_tenant(value) && !Schema::compiled_in().has_name(name) &&
+         may_be_new_name(name, known);
+}
+
 void refuse_root_key(GoNode root, GoNode key, GoNode value, Report& report) {
-  report.add(code::overrides_unknown_field, position_of(key), Path{.name = key.as_string()}, [&] {
+  const auto info = about_name(code::overrides_unknown_field,
+                               may_be_new_root_key(root, key.as_string(), value), NewName::section);
+  report.add(info, position_of(key), Path{.name = key.as_string()}, [&] {
     return Message{"unknown key " + quoted_excerpt(key.as_string()) + " next to overrides",
                    root_hint(root, key.as_string(), value), root_fix(root, key, value)};
   });
@@ -189,6 +198,7 @@ void DecodedFile::refuse(Fault&& fault, const Path& path) {
       if (has_env_reference(fault.value)) return leave_open({.node = fault.value}, path);
       return refuse_root_key(root_, fault.node, fault.value, report_);
     case Fault::Kind::wrong_type:
+      hides_tenants_ |= settings_.lifts(code::overrides_wrong_type.code, {}, root_key);
       return refuse_tenants(fault.node, report_);
     case Fault::Kind::duplicate_key:
       tenants_.back().is_duplicate = true;

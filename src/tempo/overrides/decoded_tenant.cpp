@@ -30,11 +30,6 @@ bool is_paid_for(const Fault& fault) {
           fault.message.empty());
 }
 
-FieldLevel level_below(const FieldSpec& section, Format format) {
-  return format == Format::scoped && section.path.empty() ? FieldLevel::section_of_tenant
-                                                          : FieldLevel::other;
-}
-
 }  // namespace
 
 DecodedTenant::DecodedTenant(const OverridesSettings& settings, DecodedFile& file, Report& report)
@@ -139,23 +134,23 @@ void DecodedTenant::refuse_name(const FieldSpec& section, const Fault& fault, co
   const auto unknown = explain_unknown(unknown_key);
   ++unknown_names_;
   report_.versions().note_field(settings_.version, unknown.versions);
-  const FindingInfo* info = &unknown.code;
-  if (may_have_more_fields(settings_) &&
-      may_be_new_field(objection_to(unknown_key, unknown), settings_))
-    info = &code::overrides_newer_field;
-  if (settings_.is_older && unknown.versions.empty()) info = &code::overrides_older_field;
+  const bool may_be_new = is_later(settings_.fit) &&
+                          effort.spend(steps_of(for_quick_search), doing) &&
+                          may_be_new_field(unknown_key, unknown);
+  const FindingInfo info =
+      settings_.fit == Fit::older && unknown.versions.empty()
+          ? code::overrides_older_field
+          : about_name(unknown.code, may_be_new,
+                       section.path.empty() ? NewName::section : NewName::field);
   const auto words = [&] {
     const auto cost = search == Search::quick ? for_quick_search : for_thorough_search;
-    return effort.spend(steps_of(cost), doing) ? unknown.words()
-                                               : unexplained_field("unknown field");
+    return effort.spend(steps_of(cost), doing) ? unknown.words() : Message{"unknown field", ""};
   };
-  const bool is_mistake = report_.add_unknown_field(*info, position_of(entry.key), path, words,
-                                                    level_below(section, format));
-  if (!info->stops_tempo()) note_unknown(section, entry, is_mistake);
+  report_.add(info, position_of(entry.key), path, words);
+  if (!report_.stops_tempo(info, path)) note_unknown(section, entry);
 }
 
-void DecodedTenant::note_unknown(const FieldSpec& section, const yaml::GoEntry& entry,
-                                 bool is_named_mistake) {
+void DecodedTenant::note_unknown(const FieldSpec& section, const yaml::GoEntry& entry) {
   constexpr std::size_t max_name_bytes = 100;
   if (!entry.value || (entry.value.kind() == NodeKind::scalar && entry.value.is_null())) return;
   if (!decoding_.charge(entry.value.weight() * for_shown_node) || !charge_strings(entry.value))
@@ -166,7 +161,6 @@ void DecodedTenant::note_unknown(const FieldSpec& section, const yaml::GoEntry& 
       .append(entry.key.as_string().substr(0, max_name_bytes));
   field.value.value = flow_text(entry.value);
   field.value.position = position_of(entry.key);
-  if (is_named_mistake) tenant_->mistaken_paths.push_back(field.path);
 }
 
 void DecodedTenant::refuse_value(const FieldSpec& spec, const Fault& fault, const Path& path) {
@@ -183,7 +177,18 @@ void DecodedTenant::refuse_value(const FieldSpec& spec, const Fault& fault, cons
                ? long_value_message(fault.node)
                : wrong_type_message(spec, is_part ? Part::item : Part::whole, fault.node);
   });
+  const std::size_t unread_before = tenant_->unread_fields.size();
   note_unread(spec, slot, path);
+  if (tenant_->unread_fields.size() > unread_before) keep_if_lifted(fault.node, position, path);
+}
+
+// Keeps the value of the last unread field, so that limits still apply to it.
+void DecodedTenant::keep_if_lifted(GoNode value, Position position, const Path& path) {
+  if (report_.stops_tempo(code::overrides_wrong_type, path) ||
+      !decoding_.charge(value.weight() * for_shown_node) || !charge_strings(value))
+    return;
+  tenant_->unknown_fields.push_back(
+      {tenant_->unread_fields.back(), lifted_value(flow_text(value), position)});
 }
 
 void DecodedTenant::note_unread(const FieldSpec& spec, const Slot& slot, const Path& path) {

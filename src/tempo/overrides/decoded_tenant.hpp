@@ -44,9 +44,10 @@ class DecodedTenant final : private Destination {
                    const yaml::GoView& view);
   void keep(const FieldSpec& spec, const FieldRow& row, yaml::GoNode node);
   void refuse_name(const FieldSpec& section, const Fault& fault, const Path& path);
-  void note_unknown(const FieldSpec& section, const yaml::GoEntry& entry, bool is_named_mistake);
+  void note_unknown(const FieldSpec& section, const yaml::GoEntry& entry);
   void refuse_value(const FieldSpec& spec, const Fault& fault, const Path& path);
   void note_unread(const FieldSpec& spec, const Slot& slot, const Path& path);
+  void keep_if_lifted(yaml::GoNode value, Position position, const Path& path);
   [[nodiscard]] bool charge_strings(yaml::GoNode value);
 
   const OverridesSettings& settings_;

@@ -8,7 +8,6 @@
 #include <tuple>
 #include <utility>
 
-#include "tempo/findings/later_release.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/findings/path.hpp"
 #include "tempo/findings/report.hpp"
@@ -17,6 +16,7 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/parse_cache.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
@@ -102,8 +102,7 @@ std::optional<bool> verdict(const GoDocument& document, const Report& report,
                             const Effort& effort) {
   if (report.tempo_rejects()) return false;
   if (document.outcome() == GoOutcome::limited || effort.is_spent()) return std::nullopt;
-  for (const auto* info :
-       {&code::overrides_newer_field, &code::overrides_older_field, &code::yaml_too_deep})
+  for (const auto* info : {&code::overrides_older_field, &code::yaml_too_deep})
     if (report.holds(info->code)) return std::nullopt;
   return true;
 }
@@ -151,7 +150,7 @@ OverridesJudgement judge_document(std::string_view text, const GoDocument& docum
                                   const EnvExpansion& expansion, const OverridesSettings& settings,
                                   Version newest) {
   Report report = report_of_reading(document, expansion, settings.max_diagnostics);
-  report.allow_for_later(settings);
+  report.judge_for(settings);
   OverridesJudgement judgement;
   check_gzip(settings, report);
   const bool is_refused_anyway = report.tempo_rejects();
@@ -204,6 +203,12 @@ const Field* Tenant::field(std::string_view path) const {
   return nullptr;
 }
 
+const Field* Tenant::lifted_value_at(std::string_view path) const {
+  for (const auto& field : unknown_fields)
+    if (field.value.is_lifted && is_at_or_below(path, field.path)) return &field;
+  return nullptr;
+}
+
 OverridesJudgement judge_overrides(std::string_view text, const OverridesSettings& given) {
   return judge_overrides_of_any(text, given, {});
 }
@@ -236,9 +241,9 @@ OverridesJudgement OverridesDocument::judge(const OverridesSettings& given,
   OverridesSettings settings = given;
   auto newest = judge_document(text, document, expansion, settings, given.version);
   if (others.empty()) return newest;
-  if (may_have_more_fields(settings)) newest.versions.same_findings = {};
-  settings.is_newer = false;
-  settings.later = Later::no;
+  if (is_later(settings.fit)) newest.versions.same_findings = {};
+  // Only the newest version may stand for a later one.
+  settings.fit = std::min(settings.fit, Fit::unknown);
   OverridesJudgement older;
   const auto read = [&](Version version, Depth /*depth*/) -> FileResult& {
     settings.version = version;
@@ -262,9 +267,8 @@ SharedJudgement shared_judgement(std::string_view text, const OverridesSettings&
   if (settings.cache == nullptr)
     return std::make_shared<OverridesJudgement>(judge_overrides_of_any(text, settings, others));
   const auto tempo_of = [](const OverridesSettings& one) {
-    return std::tie(one.version, one.is_newer, one.is_older, one.later, one.expand_env,
-                    one.legacy_overrides, one.extensions, one.max_diagnostics,
-                    one.replication_factor, one.forwarders, one.was_gzipped);
+    return std::tie(one.version, one.fit, one.expand_env, one.legacy_overrides, one.extensions,
+                    one.max_diagnostics, one.replication_factor, one.forwarders, one.was_gzipped);
   };
   ParseCache::File& file = settings.cache->file_of(text, settings.expand_env);
   if (!file.as_overrides)
@@ -290,6 +294,9 @@ SharedJudgement read_tenants_of(std::string_view text, const TempoProcess& proce
           known.judgement->tempo_accepts != false)
         return known.judgement;
   }
+  // The cache cannot compare what two readings lift, so it keeps only those that decide a write.
+  if (process.is_lifted)
+    return std::make_shared<OverridesJudgement>(judge_overrides_of_any(text, {process}, others));
   return shared_judgement(text, {process}, others);
 }
 

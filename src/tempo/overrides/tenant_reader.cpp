@@ -88,8 +88,10 @@ class TenantReader {
   [[nodiscard]] std::string rate_limit_hint(const std::vector<const FieldSpec*>& missing) const;
   [[nodiscard]] const FieldSpec* stray_flat_field() const;
   [[nodiscard]] std::string left_out_fields(const Tenant& tenant) const;
-  [[nodiscard]] bool is_reported(GoNode block, const FieldSpec& spec) const {
-    return decoded_.mentions(spec) || is_written_otherwise(block, spec);
+  [[nodiscard]] bool is_reported(const FieldSpec& spec, GoNode block, const Tenant& tenant) const;
+  [[nodiscard]] bool is_group_of_tenants(GoNode block, const Tenant& tenant) const;
+  [[nodiscard]] bool has_new_key(const Tenant& tenant) const {
+    return settings_.fit != Fit::older && !tenant.unknown_fields.empty();
   }
   [[nodiscard]] bool legacy_refused() const {
     return settings_.version >= Version::v3_0 && !settings_.legacy_overrides;
@@ -214,7 +216,7 @@ void TenantReader::check_format(const Tenant& tenant, const Path& path) {
                belongs("but this file also has scoped fields: Tempo reads a file in one format"),
                pasteable);
   // The scoped format came with 2.3.
-  if (settings_.is_older || std::exchange(deprecation_told_, true)) return;
+  if (settings_.fit == Fit::older || std::exchange(deprecation_told_, true)) return;
   add(code::overrides_legacy_deprecated, belongs("which Tempo 3.0 refuses by default"), [&] {
     return "write all tenants in the scoped format at once; for this one, " + pasteable();
   });
@@ -247,6 +249,17 @@ std::string why_spans_are_refused(const Tenant& tenant,
          describe_refusal(has_burst) + "; tenants do not inherit defaults";
 }
 
+// A key that looks like a misplaced rate has an error of its own, unless it may be a new one.
+bool TenantReader::is_reported(const FieldSpec& spec, GoNode block, const Tenant& tenant) const {
+  return decoded_.mentions(spec) || tenant.lifted_value_at(spec.path) != nullptr ||
+         (!has_new_key(tenant) && is_written_otherwise(block, spec));
+}
+
+// Such a block has a finding of its own, and a rate would not repair it.
+bool TenantReader::is_group_of_tenants(GoNode block, const Tenant& tenant) const {
+  return !has_new_key(tenant) && holds_tenants(block);
+}
+
 // A tenant replaces the defaults as a whole: a rate limit that is not set is 0.
 void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, const Path& path) {
   const GoNode block = raw.block;
@@ -255,12 +268,11 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
   const Field* zero = nullptr;  // the first that is set to 0
   for (const auto* spec : required_rate_limits()) {
     const auto* field = tenant.field(spec->path);
-    if (field != nullptr ? is_positive(field) : is_reported(block, *spec)) continue;
+    if (field != nullptr ? is_positive(field) : is_reported(*spec, block, tenant)) continue;
     if (zero == nullptr) zero = field;
     missing.push_back(spec);
   }
-  // A block that holds tenants has a finding of its own, and a rate would not repair it.
-  if (missing.empty() || holds_tenants(block)) return;
+  if (missing.empty() || is_group_of_tenants(block, tenant)) return;
   const bool stops_others = is_closed_wildcard(tenant);
   if (stops_others && file_.tenants().size() > 1) return;
   const auto section = key_of(block, "ingestion", raw.key);

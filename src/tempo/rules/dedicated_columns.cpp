@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "tempo/findings/later_release.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
@@ -42,13 +43,17 @@ struct ColumnEntry {
   ColumnPart scope = part_of(entries, "scope");
 
   // Reported at the value, or at the column if the value is missing. A list or a mapping has
-  // already been reported as a wrong type. The message quotes the value.
+  // already been reported as a wrong type. The message quotes the value. `known` are the names
+  // that the field takes, if it takes only a few.
   void refuse(const ColumnPart& part, std::string_view field, const std::string& message,
-              const std::string& hint) const {
+              const std::string& hint, std::span<const std::string_view> known = {}) const {
     if (part.node && part.node.kind() != NodeKind::scalar) return;
     const auto position = position_of(part.node ? part.node : node);
-    refuse_since(Version::v3_0, code::overrides_dedicated_column, reading, position,
-                 path.below(field), [&] { return Message{message, hint}.quoting({part.text}); });
+    const bool may_be_new =
+        !known.empty() && is_later(reading.settings.fit) && may_be_new_name(part.text, known);
+    refuse_since(Version::v3_0, about_name(code::overrides_dedicated_column, may_be_new), reading,
+                 position, path.below(field),
+                 [&] { return Message{message, hint}.quoting({part.text}); });
   }
 };
 
@@ -56,6 +61,7 @@ std::string given(const ColumnPart& part) {
   return part.text.empty() ? "none" : quoted_excerpt(part.text);
 }
 
+constexpr std::array<std::string_view, 2> column_options = {"array", "blob"};
 constexpr std::array<std::string_view, 2> types = {"string", "int"};
 constexpr std::array<std::string_view, 3> column_scopes = {"span", "resource", "event"};
 
@@ -73,10 +79,10 @@ void check_options(const ColumnEntry& column) {
     const auto option = options.item(i);
     if (option.kind() != NodeKind::scalar) continue;
     const auto text = option.as_string();
-    if (text != "array" && text != "blob")
+    if (!is_one_of(text, column_options))
       column.refuse({option, text}, "options",
                     "unknown option " + quoted_excerpt(text) + " of a dedicated column",
-                    "supported values: array, blob");
+                    "supported values: array, blob", column_options);
   }
 }
 
@@ -95,12 +101,12 @@ void check_column(const ColumnEntry& column, SeenNames& seen) {
   if (!is_one_of(column.type.text, types))
     column.refuse(column.type, "type",
                   "type of a dedicated column: expected string or int, found " + given(column.type),
-                  one_to_write("type", column.type, types));
+                  one_to_write("type", column.type, types), types);
   if (!is_one_of(column.scope.text, column_scopes))
     column.refuse(column.scope, "scope",
                   "scope of a dedicated column: expected resource, span or event, found " +
                       given(column.scope),
-                  one_to_write("scope", column.scope, column_scopes));
+                  one_to_write("scope", column.scope, column_scopes), column_scopes);
 }
 
 using Counts = std::map<std::pair<std::string_view, std::string_view>, std::size_t>;

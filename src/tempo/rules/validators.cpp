@@ -1,8 +1,10 @@
 // What Tempo's runtimeConfigValidator refuses in each version, and warnings for versions that do
 // not check it. Source: cmd/tempo/app/overrides_validation.go and modules/generator/validation.
+#include <array>
 #include <map>
 #include <optional>
 
+#include "tempo/findings/later_release.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
@@ -45,9 +47,10 @@ void check_shard_size(const Reading& reading) {
 
 void check_histogram_mode(const Reading& reading) {
   const auto& mode = std::get<std::string>(reading.value.value);
-  if (is_one_of(mode, {"", "classic", "native", "both"})) return;
-  refuse_in_tenant(code::overrides_histogram_mode, reading, reading.value.position, reading.path,
-                   [&] {
+  constexpr auto modes = std::to_array<std::string_view>({"", "classic", "native", "both"});
+  if (is_one_of(mode, modes)) return;
+  refuse_in_tenant(about_name(code::overrides_histogram_mode, may_be_new_name(mode, modes)),
+                   reading, reading.value.position, reading.path, [&] {
                      return Message{"generate_native_histograms cannot be " + quoted_excerpt(mode),
                                     "write classic, native or both"}
                          .quoting({mode});
@@ -56,9 +59,10 @@ void check_histogram_mode(const Reading& reading) {
 
 void check_sanitization(const Reading& reading) {
   const auto& mode = std::get<std::string>(reading.value.value);
-  if (is_one_of(mode, {"", "dry_run", "enabled"})) return;
-  refuse_in_tenant(code::overrides_span_name_sanitization, reading, reading.value.position,
-                   reading.path, [&] {
+  constexpr auto modes = std::to_array<std::string_view>({"", "dry_run", "enabled"});
+  if (is_one_of(mode, modes)) return;
+  refuse_in_tenant(about_name(code::overrides_span_name_sanitization, may_be_new_name(mode, modes)),
+                   reading, reading.value.position, reading.path, [&] {
                      return Message{"span_name_sanitization cannot be " + quoted_excerpt(mode),
                                     "write dry_run or enabled, or remove it"}
                          .quoting({mode});

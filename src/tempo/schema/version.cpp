@@ -5,21 +5,10 @@
 #include <charconv>
 #include <cstddef>
 #include <optional>
-#include <tuple>
 #include <vector>
 
 namespace tempo_admission::tempo {
 namespace {
-
-struct Release {
-  unsigned major = 0;
-  unsigned minor = 0;
-  std::optional<unsigned> patch;
-
-  [[nodiscard]] bool has_older_minor(const Release& other) const {
-    return std::tie(major, minor) < std::tie(other.major, other.minor);
-  }
-};
 
 // Removes a number from the front of `text`; nullopt if there is none.
 std::optional<unsigned> take_number(std::string_view& text) {
@@ -49,13 +38,25 @@ std::optional<Release> read_release(std::string_view text) {
   return ends_well ? std::optional(Release{*major, *minor, patch}) : std::nullopt;
 }
 
-// In the order of known_versions.
-constexpr auto version_names = std::to_array<std::string_view>(
-    {"2.4", "2.5", "2.6", "2.7", "2.8", "2.9", "2.10", "3.0", "3.1"});
-static_assert(version_names.size() == known_versions.size());
+struct RecordedRelease {
+  Release release;
+  std::string_view minor_name;
+};
 
-Release release_of(Version version) {
-  return read_release(to_string(version)).value_or(Release{});
+// This table is indexed by Version.
+constexpr auto recorded = std::to_array<RecordedRelease>({
+#define MINOR(major, minor) {{major, minor}, #major "." #minor},
+#define PATCH(major, minor, patch) {{major, minor, patch}, #major "." #minor},
+#include "tempo_admission/tempo/releases.inc"
+#undef MINOR
+#undef PATCH
+});
+static_assert(std::ranges::is_sorted(recorded, {}, &RecordedRelease::release));
+
+Fit fit_of(const Release& wanted, const Release& nearest) {
+  if (wanted == nearest) return Fit::exact;
+  if (wanted.major != nearest.major) return Fit::later_major;
+  return wanted.minor == nearest.minor ? Fit::later_patch : Fit::later_minor;
 }
 
 unsigned number_of(Version version) {
@@ -72,13 +73,16 @@ bool is_next(Version last, Version next) {
 }  // namespace
 
 std::string_view to_string(Version version) {
-  const auto* const minor = std::ranges::find(known_versions, minor_of(version));
-  return version_names[static_cast<std::size_t>(minor - known_versions.begin())];
+  return recorded[number_of(version)].minor_name;
+}
+
+std::string to_string(const Release& release) {
+  return std::to_string(release.major) + '.' + std::to_string(release.minor) +
+         (release.patch ? '.' + std::to_string(*release.patch) : "");
 }
 
 std::string exact_name(Version version) {
-  const unsigned place = number_of(version) - number_of(minor_of(version));
-  return std::string(to_string(version)) + (place == 0 ? "" : '.' + std::to_string(place - 1));
+  return to_string(recorded[number_of(version)].release);
 }
 
 std::string list_of(std::span<const Version> versions) {
@@ -111,30 +115,17 @@ std::string list_of(VersionSet versions) {
 }
 
 Result<ParsedVersion> parse_version(std::string_view text) {
-  if (text == before_records)
-    return ParsedVersion{known_versions.front(), ParsedVersion::Fit::older};
+  if (text == before_records) return ParsedVersion{known_versions.front(), Fit::older};
   const bool is_earliest = text.ends_with(or_later);
   const auto wanted =
       read_release(text.substr(0, text.size() - (is_earliest ? or_later.size() : 0)));
   if (!wanted)
     return failure("'" + std::string(text) + "' is not a valid Tempo version; write it like 3.0");
-  const auto above = std::upper_bound(
-      known_versions.begin(), known_versions.end(), *wanted,
-      [](const Release& r, Version version) { return r.has_older_minor(release_of(version)); });
-  if (above == known_versions.begin())
-    return ParsedVersion{known_versions.front(), ParsedVersion::Fit::older};
-  const Version nearest = *(above - 1);
-  if (release_of(nearest).has_older_minor(*wanted))
-    return ParsedVersion{nearest, ParsedVersion::Fit::newer};
-  ParsedVersion parsed{nearest};
-  if (!is_confirmed(nearest)) parsed.later = Later::unconfirmed;
-  if (is_earliest) parsed.later = Later::perhaps;
-  if (!wanted->patch) return parsed;
-  const unsigned first = number_of(nearest) + 1;
-  const unsigned patch = std::min(*wanted->patch, number_of(newest_patch_of(nearest)) - first);
-  parsed.version = static_cast<Version>(first + patch);
-  if (patch != *wanted->patch && !is_earliest) parsed.later = Later::patch;
-  return parsed;
+  const auto above = std::ranges::upper_bound(recorded, *wanted, {}, &RecordedRelease::release);
+  if (above == recorded.begin()) return ParsedVersion{known_versions.front(), Fit::older, *wanted};
+  const Fit fit = fit_of(*wanted, (above - 1)->release);
+  return ParsedVersion{static_cast<Version>(above - 1 - recorded.begin()),
+                       is_earliest ? std::max(fit, Fit::perhaps_later) : fit, *wanted};
 }
 
 std::string release_of(std::string_view text) {

@@ -48,6 +48,7 @@ struct Fault {
   std::string message = {};   // where the type says what it takes
   std::string hint = {};
   std::string_view quoted_value = {};  // if the message repeats the node
+  bool may_be_new_name = false;        // as in ValueFault
   bool is_too_long = false;            // of a wrong type: describe it without reading the value
 };
 

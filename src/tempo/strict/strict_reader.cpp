@@ -278,7 +278,8 @@ void StrictReader::ask(ReadOwnType type, Fault::Kind kind, const Slot& slot, GoN
                     .slot = slot,
                     .message = std::move(refused->message),
                     .hint = std::move(refused->hint),
-                    .quoted_value = refused->quoted_value},
+                    .quoted_value = refused->quoted_value,
+                    .may_be_new_name = refused->may_be_new_name},
                    path);
 }
 

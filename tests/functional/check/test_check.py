@@ -564,7 +564,7 @@ def test_config_does_not_print_the_line_of_a_secret(tmp_path):
 def test_a_tempo_newer_than_known_is_not_denied_for_its_own_fields(tmp_path):
     manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {
         "name": "tempo-runtime", "labels": {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/version": "99.0.0"}},
-        "data": {"overrides.yaml": "overrides:\n  team-a:\n    read: {unsafe_query_hint: false}\n"}}
+        "data": {"overrides.yaml": "overrides:\n  team-a:\n    ingestion: {rate_limit_bytes: 9000000, burst_size_bytes: 9000000, lanes: 2}\n"}}
     file = tmp_path / "manifest.json"
     file.write_text(json.dumps(manifest))
     code, report = check_json(str(file))

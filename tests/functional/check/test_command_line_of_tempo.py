@@ -79,7 +79,7 @@ def test_the_hint_in_values_removes_the_ballast(tmp_path, beside):
 
 
 @pytest.mark.parametrize(("version", "args", "count"), [("1.48.0", [], 1), ("1.48.0", ["-mem-ballast-size-mbs=0"], 0), ("1.56.0", [], 0)])
-def test_older_releases_of_tempo_distributed_pass_a_ballast_too(tmp_path, version, args, count):
+def test_unrecorded_releases_of_tempo_distributed_pass_a_ballast_too(tmp_path, version, args, count):
     values = STORED | {"querier": {"extraArgs": args, "resources": {"limits": {"memory": "768Mi"}}}}
     assert len(with_code(tmp_path, TOOLS["Flux"](PARTS, version, values), BALLAST)) == count
 

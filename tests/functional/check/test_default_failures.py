@@ -83,9 +83,9 @@ def test_an_upgrade_fails_only_for_an_outage_that_it_brings(tmp_path):
     assert (status(tmp_path, project("2.8.2")), status(tmp_path, project("2.8.2"), "--upgrade=2.9")) == (1, 0)
 
 
-@pytest.mark.parametrize(("version", "expected"), [("2.10.99", 1), ("7.0.0", 0)])
-def test_no_outage_is_certain_in_an_unknown_minor_release(tmp_path, version, expected):
-    assert status(tmp_path, {"overrides.yaml": NO_BURST}, f"--tempo-version={version}") == expected
+@pytest.mark.parametrize("version", ["2.10.99", "7.0.0"])
+def test_an_outage_fails_for_an_unknown_release_too(tmp_path, version):
+    assert status(tmp_path, {"overrides.yaml": NO_BURST}, f"--tempo-version={version}") == 1
 
 
 def crowded(last_entry):

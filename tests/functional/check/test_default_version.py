@@ -45,17 +45,9 @@ def test_a_field_that_no_version_has_stays_an_error():
     assert errors_of("overrides: {team: {favourite_colour: red}}\n", "--overrides") != []
 
 
-@pytest.mark.parametrize("text", [
-    "metrics_generator: {processor: {span_metrics: {subprocessors: {}}}}\n",
-    "metrics_generator: {storage: {path: /g, remote_write: [{url: 'http://mimir/push', queue_config: {max_shards: 0}}]}}\n",
-])
-def test_what_only_the_main_branch_refuses_is_no_error(text):
-    assert errors_of(STORAGE + text, "--config", "--tempo-version", "3.1") == []
-
-
-def test_the_schema_is_that_of_3_0_unless_another_is_named():
+def test_the_schema_is_that_of_3_1_unless_another_is_named():
     default, old, new = (run("schema", "config", *flags).stdout for flags in ([], ["--tempo-version=3.0"], ["--tempo-version=3.1"]))
-    assert default == old
+    assert default == new
     assert (b'"master_name"' in old, b'"single_node"' in old) == (True, False)
     assert (b'"master_name"' in new, b'"single_node"' in new) == (False, True)
 

@@ -35,13 +35,11 @@ def test_a_list_in_a_tenants_place(tmp_path, items, hint):
 
 
 @pytest.mark.parametrize("kind", FILES)
-@pytest.mark.parametrize(("limits", "version", "is_refused"), [
-    ({"forwarder": {"workers": 3}}, "3.4.0", False), ({"forwarder": {"workers": 3}}, "3.1.9", True),
-    ({"forwarder": {"workers": 3}}, "3.0.9", True), ({"rate_strategy": "local"}, "3.4.0", True),
-])
-def test_a_misplaced_mapping_may_be_a_section_of_a_newer_minor(tmp_path, kind, limits, version, is_refused):
+@pytest.mark.parametrize("limits", [{"forwarder": {"workers": 3}}, {"rate_strategy": "local"}])
+@pytest.mark.parametrize("version", ["3.0.9", "3.1.9", "3.4.0"])
+def test_a_misplaced_name_is_an_error_for_a_newer_release_too(tmp_path, kind, limits, version):
     report = Report(tmp_path, {"file.yaml": FILES[kind](limits)}, kind, "file.yaml", "--tempo-version", version)
-    assert [one["severity"] for one in report.findings if one["path"].endswith(*limits)] == ["error" if is_refused else "warning"]
+    assert [one["severity"] for one in report.findings if one["path"].endswith(*limits)] == ["error"]
 
 
 @pytest.mark.parametrize(("more", "is_judged"), [({}, False), ({"ingester": {"replicas": 3}}, True)])

@@ -1,4 +1,4 @@
-"""The rules that came with Tempo 3.1, and the upgrade to it. What starts and stops was tried on Tempo's main branch (ad33aa8)."""
+"""The rules that came with Tempo 3.1, and the upgrade to it."""
 
 import json
 
@@ -122,7 +122,7 @@ def test_what_works_gets_no_finding(config, blocks, version):
         ("tls_cert_path", "/tls/cert", "config/contradiction"),
     ],
 )
-def test_broken_tls_of_redis_is_an_error_because_the_release_notes_say_so(config, form, field, value, code):
+def test_broken_tls_of_redis_is_an_error(config, form, field, value, code):
     assert said(config(form(single_node=True, tls_enabled=True, **{field: value})), "3.1") == [("error", code, field)]
 
 
@@ -149,13 +149,14 @@ def test_broken_tls_of_redis_is_an_error_because_the_release_notes_say_so(config
             "config/out-of-range",
             "heartbeat_timeout",
         ),
-        ({"metrics_generator": {"processor": {"span_metrics": {"subprocessors": {}}}}}, "config/leaving-field", "subprocessors"),
+        ({"metrics_generator": {"processor": {"span_metrics": {"subprocessors": {}}}}}, "config/unknown-field", "subprocessors"),
+        (shards(span_pruning_enabled=True), "config/unknown-field", "span_pruning_enabled"),
+        ({"storage": {"trace": {**STORAGE, "block": {"bloom_filter_false_positive": 1.5}}}}, "config/out-of-range", "bloom_filter_false_positive"),
+        ({"storage": {"trace": {**STORAGE, "block": {"version": "vParquet3"}}}}, "config/unknown-value", "version"),
     ],
 )
-def test_what_only_the_main_branch_refuses_is_a_warning_that_says_so(config, blocks, code, field):
-    file = config(blocks)
-    assert said(file, "3.1") == [("warning", code, field)]
-    assert "main branch" in findings(file, "3.1")[0]["message"]
+def test_what_stops_tempo_is_an_error(config, blocks, code, field):
+    assert said(config(blocks), "3.1") == [("error", code, field)]
 
 
 def test_a_variable_is_not_counted_as_a_second_source_of_credentials(config):
@@ -221,13 +222,6 @@ def test_following_the_hints_empties_the_plan(config):
     assert b"Nothing that was judged breaks or changes" in done.stdout
 
 
-@pytest.mark.parametrize("form", ["text", "markdown"])
-def test_what_only_the_main_branch_refuses_may_break_the_upgrade(config, form):
-    file = config(queue(capacity=0))
-    code, breaks, changes = plan(file, "3.0")
-    assert (code, breaks) == (0, {})
-    assert [path for path, one in changes.items() if one.get("mayBreak")] == [
-        "metrics_generator.storage.remote_write[0].queue_config.capacity"
-    ]
-    page = run("check", "--config", file, "--upgrade", "3.1", "--format", form).stdout.decode()
-    assert "From Tempo 3.0 to 3.1" in page and "May break:" in page and "the release may differ" in page
+def test_a_rule_that_came_with_3_1_breaks_the_upgrade(config):
+    code, breaks, _ = plan(config(queue(capacity=0)), "3.0")
+    assert (code, list(breaks)) == (1, ["metrics_generator.storage.remote_write[0].queue_config.capacity"])

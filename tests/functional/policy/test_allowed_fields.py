@@ -15,7 +15,7 @@ UNLISTED = {"tenants/forbidden-field"}
     (rate(1, metrics_generator={"max_active_series": 0}), "2.10.8", UNLISTED),
     ({"ingestion_rate_limit_bytes": 9, "ingestion_burst_size_bytes": 9}, "2.10.8", set()),
     ({"ingestion_rate_limit_bytes": 9, "ingestion_burst_size_bytes": 9, "max_bytes_per_trace": 9}, "2.10.8", UNLISTED),
-    (rate(1, sampling={"share": 1}), "3.9.0", UNLISTED),
+    (rate(1, compaction={"share": 1}), "3.9.0", UNLISTED),
 ])
 def test_only_listed_fields_may_be_set(tmp_path, entry, version, refusals):
     written = tenants({"maps": entry}, with_labels({"app.kubernetes.io/version": version}))

@@ -135,10 +135,11 @@ def without_version(one):
     ([], config(), "warned"),
     ([runtime({})], config(overrides={"per_tenant_override_config": "/elsewhere/limits.yaml"}), "warned"),
     ([runtime({})], without_version(config()), "warned"),
-    ([runtime({})], config(version="3.9.0"), "warned"),
+    ([runtime({})], config(version="3.9.0"), "refused"),
+    ([runtime({})], config(version="9.0.0"), "warned"),
     ([], without_version(config(rate(19))), "refused"),
 ], ids=["read tenants", "one ConfigMap", "no overrides file", "wildcard", "wildcard in one ConfigMap", "unread tenants", "other tenants",
-        "no version", "newer version", "written default"])
+        "no version", "newer minor version", "newer major version", "written default"])
 def test_a_built_in_default_is_refused_only_if_tenants_certainly_get_it(cluster_with, stored, written, verdict):
     with cluster_with(limited(CAP)) as cluster:
         cluster.store(*stored)

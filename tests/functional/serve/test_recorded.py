@@ -143,12 +143,6 @@ def test_faults_of_a_recorded_review_are_named(source):
     assert {"overrides/unknown-field", "overrides/null-tenant"} <= codes
 
 
-def right_verdicts(version, recorded):
-    """3.1 is recorded from Tempo's main branch, so its release may have a field that the record lacks."""
-    may_be_added = version == "3.1" and ("unknown extension key" in recorded or "not found in type" in recorded)
-    return {recorded == "accept", None} if may_be_added else {recorded == "accept"}
-
-
 @every_source
 def test_check_overrides_agrees_with_the_recorded_verdicts_of_tempo(source, tmp_path):
     cases = recordings.overrides(source)[::SAMPLE_STEP]
@@ -162,5 +156,5 @@ def test_check_overrides_agrees_with_the_recorded_verdicts_of_tempo(source, tmp_
         _, report = check_json("--overrides", "--tempo-version", version, *files)
         verdicts = {result["file"]: result["tempoAccepts"] for result in report["results"]}
         wrong = [case["name"] for case, file in zip(cases, files)
-                 if verdicts[str(file)] not in right_verdicts(version, case["tempo"][version])]
+                 if verdicts[str(file)] != (case["tempo"][version] == "accept")]
         assert wrong == [], version

@@ -187,17 +187,6 @@ def test_a_cause_does_not_repeat_its_field(cluster):
     assert cause["field"] == "spec.template" and cause["message"].startswith("Tempo 3.0.3 would not start")
 
 
-@pytest.mark.parametrize("way_past", [
-    "severity: {overrides/newer-field: warning}", "suppressions: [{code: overrides/newer-field, path: ingestion_rate_mb, reason: new}]"])
-def test_a_named_mistake_holds_back_tempo_3_1_until_the_policy_overrules_it(cluster, policy, way_past):
-    rollout = workload("3.1.1", "3.1.1", args=["-log.level=warn"]), workload("3.1.1", "3.1.1")
-    cluster.store(tenants=GOOD_TENANT + "    ingestion_rate_mb: 4\n")
-    refusal = cluster.ask(*rollout)["status"]["message"]
-    assert REFUSED in refusal and "suppress" in refusal
-    cluster.start("--policy", policy(f"extends: default\n{way_past}\n"))
-    assert cluster.ask(*rollout)["allowed"]
-
-
 def test_a_ballast_gets_its_cure_and_no_place_in_a_file(cluster):
     heavy = workload(args=["-mem-ballast-size-mbs=1024"])
     pod_of(heavy)["containers"][0]["resources"] = {"limits": {"memory": "512Mi"}}

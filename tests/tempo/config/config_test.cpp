@@ -71,22 +71,22 @@ TEST(JudgeConfig, ReadsOnlyTheFirstDocument) {
 
 TEST(JudgeConfig, OfANewerReleaseTakesUnknownFieldsForItsOwn) {
   ConfigSettings settings;
-  settings.is_newer = true;
-  const auto judgement = judge_config("server: {http_listen_prot: 1}\n", settings);
-  EXPECT_EQ(codes(judgement), "1:10 config/newer-field server.http_listen_prot\n");
+  settings.fit = Fit::later_minor;
+  const auto judgement = judge_config("server: {http_listen_backlog: 1}\n", settings);
+  EXPECT_EQ(codes(judgement), "1:10 config/newer-field server.http_listen_backlog\n");
   EXPECT_EQ(judgement.diagnostics.front().severity, Severity::warning);
   EXPECT_EQ(judgement.tempo_accepts, std::nullopt);
 }
 
 TEST(JudgeConfig, OfANewerReleaseStillRefusesWrongTypes) {
   ConfigSettings settings;
-  settings.is_newer = true;
+  settings.fit = Fit::later_minor;
   EXPECT_EQ(judge_config("server: {http_listen_port: x}\n", settings).tempo_accepts, false);
 }
 
 TEST(JudgeConfig, OfANewerReleaseStillRefusesWhatWasRemoved) {
   ConfigSettings settings;
-  settings.is_newer = true;
+  settings.fit = Fit::later_minor;
   EXPECT_EQ(codes(judge_config("ingester: {}\n", settings)), "1:1 config/unknown-field ingester\n");
 }
 

@@ -7,8 +7,6 @@
 namespace tempo_admission::tempo::version_test {
 namespace {
 
-using Fit = ParsedVersion::Fit;
-
 struct Written {
   const char* text;
   Version version;
@@ -25,13 +23,16 @@ TEST_EACH_ROW(GoodVersion, IsReadWithItsPatch) {
 }
 
 ROWS(Table, GoodVersion,
-     {Written{"3.0", Version::v3_0, Fit::known}, Written{"v2.10.5", Version::v2_10_5, Fit::known},
-      Written{"2.9.0-rc.1", Version::v2_9_0, Fit::known},
-      Written{"2.10.0+security-01", Version::v2_10_0, Fit::known},
-      Written{"2.9.77", Version::v2_9_5, Fit::known}, Written{"2.3.1", Version::v2_4, Fit::older},
-      Written{"1.5", Version::v2_4, Fit::older}, Written{"2.11.0", Version::v2_10, Fit::newer},
-      Written{"99.1.0", known_versions.back(), Fit::newer},
-      Written{"100.0", known_versions.back(), Fit::newer}});
+     {Written{"3.0", Version::v3_0, Fit::exact}, Written{"v2.10.5", Version::v2_10_5, Fit::exact},
+      Written{"2.9.0-rc.1", Version::v2_9_0, Fit::exact},
+      Written{"2.10.0+security-01", Version::v2_10_0, Fit::exact},
+      Written{"2.9.77", Version::v2_9_5, Fit::later_patch},
+      Written{"2.3.1", Version::v2_4, Fit::older}, Written{"1.5", Version::v2_4, Fit::older},
+      Written{"2.11.0", newest_patch_of(Version::v2_10), Fit::later_minor},
+      Written{"3.0.3 or later", Version::v3_0_3, Fit::perhaps_later},
+      Written{"3.99", newest_release, Fit::later_minor},
+      Written{"99.1.0", newest_release, Fit::later_major},
+      Written{"100.0", newest_release, Fit::later_major}});
 
 using BadVersion = TableTest<const char*>;
 
@@ -86,7 +87,7 @@ TEST(ListOfVersions, ReadsAsASentence) {
   EXPECT_EQ(list_of(std::array{v3_0}), "3.0");
   EXPECT_EQ(list_of(VersionSet::between(v2_9, v3_1)), "2.9, 2.10 and 3.0");
   EXPECT_EQ(list_of(known_versions), "2.4 to 3.1");
-  EXPECT_EQ(list_of(some_patches), "2.9.3 to 2.9.5, 2.10.6 to 2.10.8, 3.0 and 3.1");
+  EXPECT_EQ(list_of(some_patches), "2.9.3 to 2.9.5, 2.10.6 to 2.10.11, 3.0 and 3.1");
 }
 
 }  // namespace

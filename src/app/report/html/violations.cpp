@@ -168,7 +168,7 @@ class TenantSectionsBuilder {
 }  // namespace
 
 bool is_violation_by_tenant(const Diagnostic& diagnostic) {
-  return diagnostic.severity == Severity::error && !diagnostic.counts_as_stopping() &&
+  return diagnostic.severity == Severity::error && !diagnostic.stops_tempo() &&
          !policy::shown_tenant(diagnostic).empty();
 }
 

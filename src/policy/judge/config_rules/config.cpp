@@ -93,13 +93,9 @@ class ConfigJudge {
                    evidence_if(is_old && config_map_.has_ratchet(), Evidence::old));
   }
 
-  [[nodiscard]] bool counts_as_stopping(const Diagnostic& problem) const {
-    return problem.stops_tempo() || findings_.collector().is_upheld_mistake(problem);
-  }
-
   // What stops Tempo is old only while the text is; anything else while what it is about is.
   bool is_old(const Diagnostic& what) {
-    if (!old_ || (!is_same_text_ && counts_as_stopping(what))) return false;
+    if (!old_ || (!is_same_text_ && what.stops_tempo())) return false;
     if (is_same_text_ && config_map_.keeps_version()) return true;
     if (what.from_policy && !implies_same(what.path)) return false;
     const auto& stored = before_.config(*old_, config_map_.stored_version).diagnostics;

@@ -42,6 +42,7 @@ tempo::TempoProcess lenient_process(const ChosenVersion& version, const Model& m
   tempo::TempoProcess process = version.process();
   process.expand_env = process.legacy_overrides = true;
   process.extensions = model.tempo.extensions;
+  process.is_lifted = lifts_among(model.suppressions);
   return process;
 }
 
@@ -78,7 +79,8 @@ std::optional<bool> accepted_by_tempo(const tempo::FileResult& judgement) {
 
 bool is_readable(const tempo::OverridesJudgement& judgement) {
   if (!judgement.is_complete) return false;
-  return judgement.tempo_accepts.value_or(false) || !judgement.tenants.empty() ||
+  // A file with a new or lifted key has no verdict, but its tenants are known, if it has any.
+  return judgement.tempo_accepts.value_or(judgement.node_count > 0) || !judgement.tenants.empty() ||
          judgement.hides_tenants;
 }
 
@@ -157,6 +159,7 @@ tempo::TempoProcess Readings::process_of(const ConfigMapText& text,
   process.expand_env = expands_variables();
   process.legacy_overrides = model_.tempo.legacy_overrides.value_or(false);
   process.extensions = model_.tempo.extensions;
+  process.is_lifted = is_lifted_;
   process.yaml = limits_.at(&text);
   process.cache = terms_.budget_and_cache.cache;
   if (terms_.max_findings > 0) process.max_diagnostics = terms_.max_findings;

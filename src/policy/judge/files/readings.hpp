@@ -83,6 +83,7 @@ class Readings {
       : model_(review.model),
         setup_(review.setup),
         terms_(review.terms),
+        is_lifted_(review.collector().lifts()),
         object_(object),
         left_(model_.text_limits),
         variables_(variables) {
@@ -163,6 +164,7 @@ class Readings {
   const Model& model_;
   const Setup& setup_;
   const Terms& terms_;
+  tempo::IsLifted is_lifted_;
   const kube::Object& object_;
   yaml::Limits left_;  // the bytes and nodes that remain for the files of the object
   Variables variables_;

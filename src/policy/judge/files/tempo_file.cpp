@@ -132,7 +132,9 @@ RetentionAndStorage FilePair::retention_and_storage(
   // overrides file. Pass its name, so that it is compared with the overrides path in tempo.yaml.
   if (config.of_setup == nullptr && overrides.of_setup == nullptr)
     sources.overrides_name = overrides.key;
-  return collect_retention_and_storage(std::move(sources), setup);
+  RetentionAndStorage state = collect_retention_and_storage(std::move(sources), setup);
+  state.is_of_unknown_major = tempo_version_of_files(*this).fit == tempo::Fit::later_major;
+  return state;
 }
 
 }  // namespace tempo_admission::policy

@@ -12,6 +12,8 @@
 namespace tempo_admission::policy {
 namespace {
 
+using tempo::Fit;
+
 constexpr std::size_t max_label = 63;
 
 std::string label_text(std::string_view value) {
@@ -45,7 +47,7 @@ std::optional<Diagnostic> doubt_about(const tempo::ParsedVersion& parsed,
   if (const auto remark = tempo::remark_if_later(parsed))
     return diagnostic(code::tempo_version_newer, {}, source + ", " + *remark,
                       "update tempo-admission for a full verdict");
-  if (parsed.fit != tempo::ParsedVersion::Fit::older) return std::nullopt;
+  if (parsed.fit != Fit::older) return std::nullopt;
   const std::string oldest(tempo::to_string(parsed.version));
   return diagnostic(code::tempo_version_older, {},
                     source + ", older than any known version: judged as Tempo " + oldest,
@@ -61,7 +63,7 @@ Diagnostic unknown_chart(std::string_view label) {
   return diagnostic(code::tempo_version_newer, {},
                     "the chart is newer than any known one, and runs Tempo " +
                         std::string(label.substr(0, max_label)) +
-                        ": fields that a later Tempo may have added are only warnings",
+                        ": names that a later Tempo may have added are only warnings",
                     "for a full verdict, pass --render, which runs Helm on the real chart");
 }
 
@@ -88,19 +90,15 @@ tempo::Version nearest(const std::vector<tempo::Version>& versions, tempo::Versi
 
 ChosenVersion chosen_from(VersionSource from, const tempo::ParsedVersion& release) {
   ChosenVersion chosen{release.version, from, {}, {}};
-  chosen.is_newer = release.fit == tempo::ParsedVersion::Fit::newer;
-  chosen.is_older = release.fit == tempo::ParsedVersion::Fit::older;
-  chosen.later = release.later;
-  chosen.is_foreign = release.fit != tempo::ParsedVersion::Fit::known;
+  chosen.fit = release.fit;
+  chosen.is_foreign = is_of_unknown_minor(release.fit);
   return chosen;
 }
 
-// True if tempo.versions has a release that is judged as `version`, but is newer.
-bool lists_newer(const TempoSettings& settings, tempo::Version version) {
-  return std::any_of(settings.releases.begin(), settings.releases.end(), [&](const auto& release) {
-    const auto parsed = tempo::parse_version(release);
-    return parsed && parsed->version == version && parsed->fit == tempo::ParsedVersion::Fit::newer;
-  });
+// Returns how the newest release in tempo.versions that is judged as `version` fits it.
+Fit listed_fit(const TempoSettings& settings, tempo::Version version) {
+  const auto later = settings.later_fits.find(version);
+  return later == settings.later_fits.end() ? Fit::exact : later->second;
 }
 
 ChosenVersion without_label(const TempoSettings& settings) {
@@ -111,11 +109,11 @@ ChosenVersion without_label(const TempoSettings& settings) {
   may_run.pop_back();
   const auto from = may_run.empty() ? VersionSource::fallback : VersionSource::unknown;
   ChosenVersion chosen{newest, from, {}, std::move(may_run)};
-  chosen.is_newer = lists_newer(settings, newest);
-  chosen.later = settings.later;
+  chosen.fit = std::max(listed_fit(settings, newest),
+                        from == VersionSource::unknown ? Fit::unknown : Fit::exact);
   chosen.is_foreign = std::ranges::any_of(settings.releases, [](const auto& release) {
     const auto parsed = tempo::parse_version(release);
-    return parsed && parsed->fit != tempo::ParsedVersion::Fit::known;
+    return parsed && is_of_unknown_minor(parsed->fit);
   });
   return chosen;
 }
@@ -123,20 +121,13 @@ ChosenVersion without_label(const TempoSettings& settings) {
 // What a label has chosen, held to tempo.versions.
 ChosenVersion among_listed(const TempoSettings& settings, std::string_view label,
                            ChosenVersion chosen) {
-  const auto listed = nearest(settings.versions, chosen.version);
-  const bool names_the_patch =
-      minor_of(listed) == minor_of(chosen.version) && chosen.version != minor_of(listed);
-  if (!names_the_patch) {
-    chosen.version = listed;
-    chosen.later = listed == settings.versions.back() ? settings.later : tempo::Later::no;
-    chosen.doubt.reset();  // the policy's own warning says it
-  }
-  chosen.is_newer = chosen.is_newer && lists_newer(settings, chosen.version);
-  const auto& releases = settings.releases;
-  if (std::find(releases.begin(), releases.end(), tempo::release_of(label)) == releases.end()) {
-    chosen.is_older = false;
-    chosen.doubt = not_allowed(settings, label, chosen);
-  }
+  const bool is_listed = is_one_of(tempo::release_of(label), settings.releases);
+  chosen.doubt.reset();  // the policy's own warning says it
+  const bool names_the_patch = chosen.version != minor_of(chosen.version);
+  if (is_listed && (names_the_patch || chosen.is_foreign)) return chosen;
+  chosen.version = nearest(settings.versions, chosen.version);
+  chosen.fit = std::min(listed_fit(settings, chosen.version), Fit::later_patch);
+  if (!is_listed) chosen.doubt = not_allowed(settings, label, chosen);
   return chosen;
 }
 
@@ -146,6 +137,7 @@ ChosenVersion by_label(const TempoSettings& settings, std::string_view label) {
     auto chosen = without_label(settings);
     if (chosen.from == VersionSource::unknown && settings.versions.empty())
       chosen.is_foreign = true;
+    chosen.fit = std::max(chosen.fit, Fit::unknown);
     chosen.doubted = label.substr(0, max_label);
     chosen.doubt = settings.versions.empty() ? unreadable_label(label, chosen)
                                              : not_allowed(settings, label, chosen);
@@ -160,6 +152,18 @@ ChosenVersion by_label(const TempoSettings& settings, std::string_view label) {
   return among_listed(settings, label, std::move(chosen));
 }
 
+// The label and the image name the same minor version, but the image may also tell the patch.
+ChosenVersion with_patch_of(const ChosenVersion& image, ChosenVersion labelled) {
+  if (image.is_foreign || image.version == minor_of(image.version)) return labelled;
+  labelled.version = image.version;
+  labelled.fit = image.fit;
+  if (!labelled.doubt || labelled.doubt->severity != Severity::error) {
+    labelled.doubt = image.doubt;
+    labelled.doubted = image.doubted;
+  }
+  return labelled;
+}
+
 // The image reads the file. The label still matters, for the webhook sees nothing else.
 ChosenVersion by_image(const TempoSettings& settings, const tempo::ParsedVersion& image,
                        const std::string& tag, std::optional<std::string_view> label) {
@@ -168,18 +172,8 @@ ChosenVersion by_image(const TempoSettings& settings, const tempo::ParsedVersion
   chosen.doubted = tag;
   if (!label || is_of_unknown_chart(*label)) return chosen;
   auto labelled = by_label(settings, *label);
-  const bool is_same =
-      labelled.from == VersionSource::label && tempo::release_of(*label) == tempo::release_of(tag);
-  if (is_same) {
-    if (chosen.version == minor_of(chosen.version)) return labelled;
-    labelled.version = chosen.version;
-    labelled.later = chosen.later;
-    if (!labelled.doubt || labelled.doubt->severity != Severity::error) {
-      labelled.doubt = chosen.doubt;
-      labelled.doubted = tag;
-    }
-    return labelled;
-  }
+  if (labelled.from == VersionSource::label && tempo::release_of(*label) == tempo::release_of(tag))
+    return with_patch_of(chosen, std::move(labelled));
   const auto remark = tempo::remark_if_later(image);
   chosen.doubted = tag + ' ' + labelled.doubted;
   if (labelled.doubt && labelled.doubt->severity == Severity::error)
@@ -211,15 +205,11 @@ std::optional<tempo::ParsedVersion> image_of(const Setup& setup) {
   return parsed ? std::optional(*parsed) : std::nullopt;
 }
 
-void take_patch(const tempo::ParsedVersion& release, std::string_view written,
-                const std::string& source, ChosenVersion& chosen) {
-  const bool are_known = release.fit == tempo::ParsedVersion::Fit::known && !chosen.is_foreign;
+void take_patch(const tempo::ParsedVersion& release, ChosenVersion& chosen) {
+  const bool are_known = !is_of_unknown_minor(release.fit) && !chosen.is_foreign;
   if (!are_known || minor_of(release.version) != chosen.version) return;
   chosen.version = release.version;
-  if (release.later != tempo::Later::patch) return;
-  chosen.later = release.later;
-  chosen.doubt = doubt_about(release, source);
-  chosen.doubted = written;
+  if (release.fit == Fit::later_patch) chosen.fit = release.fit;
 }
 
 }  // namespace
@@ -235,9 +225,8 @@ ChosenVersion choose_version(const VersionFacts& facts, const TextRule& rule,
   auto fixed = fixed_version(facts, rule);
   if (!fixed && image) return by_image(settings, *image, setup.image_tag, label);
   if (!fixed) return label ? by_label(settings, *label) : without_label(settings);
-  if (image) take_patch(*image, setup.image_tag, "the image is Tempo " + setup.image_tag, *fixed);
-  if (const auto parsed = tempo::parse_version(label.value_or("")))
-    take_patch(*parsed, label.value_or(""), label_text(label.value_or("")), *fixed);
+  if (image) take_patch(*image, *fixed);
+  if (const auto parsed = tempo::parse_version(label.value_or(""))) take_patch(*parsed, *fixed);
   return *std::move(fixed);
 }
 

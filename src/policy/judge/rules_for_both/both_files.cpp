@@ -362,6 +362,7 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
   const Text* text = file.of_setup->text;
   tempo::ConfigSettings settings{review.terms.budget_and_cache.given_to(version.process())};
   settings.expand_env = config_map.readings.after.expands_variables();
+  settings.is_lifted = review.collector().lifts();
   settings.keeps_defaults = review.terms.keeps_defaults && file.may_be_quoted();
   ReadConfig config;
   config.set_contents(config_contents(text->bytes, settings, version.other_versions));

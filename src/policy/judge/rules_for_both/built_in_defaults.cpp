@@ -43,16 +43,16 @@ bool built_in_default_differs(tempo::Version version, std::string_view path,
 }  // namespace
 
 // `config_` combines tempo.yaml with Tempo's flags and built-in defaults. The defaults are unknown
-// if the user's Tempo is newer or older than the versions that this program knows.
+// if the user's Tempo is older than the known versions, or of a later major version.
 BuiltInDefaults::BuiltInDefaults(const ConfigMapUnderRule& config_map, const ReadConfig& config,
                                  const tempo::Text* config_source)
     : config_map_(config_map),
       config_source_(config_source),
-      config_(effective_config({.version = config.contents.version,
-                                .has_known_defaults = !config_map.new_version.is_newer &&
-                                                      !config_map.new_version.is_older,
-                                .layers = {config.layer()}},
-                               config_map.review.setup)) {}
+      config_(
+          effective_config({.version = config.contents.version,
+                            .has_known_defaults = has_known_defaults(config_map.new_version.fit),
+                            .layers = {config.layer()}},
+                           config_map.review.setup)) {}
 
 // Returns the value that Tempo uses at `path` for a tenant without an entry. If the value is
 // unknown, `missing` says why. A built-in default is known only if all versions of Tempo that may

@@ -265,7 +265,7 @@ class DefaultLimitsChecker {
   // So it is a certain violation only if the version and the entries are both known.
   [[nodiscard]] EvidenceSet evidence_for_built_in_default(const Limit& limit) const {
     const ChosenVersion& version = *checked_.find(TextFormat::config, Side::written).version;
-    if (version.is_foreign || !version.other_versions.empty() ||
+    if (!has_known_defaults(version.fit) || !version.other_versions.empty() ||
         find_use_of_default(Side::written, limit) == DefaultUse::unknown)
       return {Evidence::incomplete};
     return evidence_if(review_.neighbour != nullptr && has_overrides_file(), Evidence::neighbour);

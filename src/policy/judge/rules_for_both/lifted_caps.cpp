@@ -187,7 +187,7 @@ bool has_positive_value(const tempo::Tenant& entry, std::string_view path) {
 }
 
 bool is_entry_fully_known(const tempo::Tenant& entry) {
-  return !entry.name_has_placeholder && entry.placeholders.empty() && entry.mistaken_paths.empty();
+  return !entry.name_has_placeholder && entry.placeholders.empty() && entry.unread_fields.empty();
 }
 
 void warn_of_lifted_caps(CheckedFiles& checked) {

@@ -110,7 +110,8 @@ std::optional<Diagnostic> retention_violation(
     violation.offending_value = std::to_string(retention.number);
     return violation;
   };
-  if (is_retention_from_variable(retention) && !limit.placeholders_allowed)
+  const bool is_allowed = limit.placeholders_allowed && !retention.is_lifted();
+  if (is_retention_from_variable(retention) && !is_allowed)
     return make_violation(
         code::tenants_placeholder,
         "for a time that cannot be checked against the policy" +

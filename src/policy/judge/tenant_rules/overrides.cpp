@@ -229,12 +229,13 @@ class OverridesJudge {
   EvidenceSet evidence_of_edit(const Diagnostic& what, const tempo::Tenant& tenant,
                                const Ratchet& ratchet, Mode mode) {
     const auto may_pass = [&] {
-      return !what.counts_as_stopping() &&
-             findings_.collector().severity_of(what) == Severity::error;
+      return !what.stops_tempo() && findings_.collector().severity_of(what) == Severity::error;
     };
     if (what.from_policy)
       return may_pass() ? improvements_->evidence_for(what, mode) : EvidenceSet();
     if (!ratchet.was_warned_of(what, &tenant)) return {};
+    // The field may be valid, so the edit need not remove it.
+    if (is_newer_field(what.code)) return {Evidence::old};
     return {may_pass() && improvements_->only_improves(tenant.name, mode) ? Evidence::improved
                                                                           : Evidence::kept_by_edit};
   }
@@ -268,7 +269,6 @@ class OverridesJudge {
                           const tempo::Tenant* tenant) {
     Diagnostic advised = with_way_out(config_map_, what).value_or(what);
     if (tenant != nullptr) advised.tenant_name = tenant->name;
-    advised.is_named_mistake = findings_.collector().is_upheld_mistake(what);
     const bool loses_rate =
         what.code == code::overrides_no_rate_limit.code && lost_rates_.erase(tenant) > 0;
     EvidenceSet evidence = loses_rate ? evidence_of_lost_rate() : EvidenceSet();

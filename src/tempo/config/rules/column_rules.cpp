@@ -1,11 +1,13 @@
 // Dedicated columns of storage.trace: what Tempo's own check says of them. It validates no others
 // in this file.
+#include <array>
 #include <map>
 #include <set>
 #include <string>
 #include <utility>
 
 #include "tempo/config/rules/config_rule.hpp"
+#include "tempo/findings/later_release.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
@@ -75,13 +77,17 @@ class Columns {
     if (fault.empty() && looks_at_all && !seen_.emplace(column.scope, column.name).second)
       fault = "occurs twice";
     if (fault.empty()) return true;
-    add(code::config_dedicated_column, item,
+    constexpr auto names =
+        std::to_array<std::string_view>({"string", "int", "resource", "span", "event"});
+    const auto info = about_name(code::config_dedicated_column, may_be_new_name(value, names));
+    add(info, item,
         Message{"dedicated column " +
                     (column.name.empty() ? "" : quoted_or_redacted(column.name) + " ") + fault +
                     ": the storage would not start",
                 "for example {name: http.url, type: string, scope: span}"}
             .quoting({column.name, value}));
-    return !looks_at_all;
+    return !looks_at_all ||
+           !reading_.report().stops_tempo(info, Path{.name = columns_path}.at(item));
   }
 
   // Before 2.10 all types count together. Only 3.0 starts with too many.

@@ -123,7 +123,6 @@ void check_config_values(const ConfigReading& reading) {
   check_storage_values(reading);
   check_component_values(reading);
   check_columns(reading);
-  check_leaving_fields(reading);
   check_fatal_defaults(reading);
   check_default_limits(reading);
 }

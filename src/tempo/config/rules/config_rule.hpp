@@ -70,7 +70,6 @@ class ConfigReading {
 void check_storage_values(const ConfigReading& reading);
 void check_component_values(const ConfigReading& reading);
 void check_columns(const ConfigReading& reading);
-void check_leaving_fields(const ConfigReading& reading);
 void check_fatal_defaults(const ConfigReading& reading);
 
 // Reports durations that are numbers without a unit. The file must be one that Tempo loads.

@@ -13,6 +13,7 @@
 
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
+#include "tempo/findings/later_release.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/findings/path.hpp"
 #include "tempo/findings/quoting.hpp"
@@ -57,6 +58,13 @@ TempoFlag find_tempo_flag(std::string_view name) {
   return found != tempo_flags().end() && found->name == name ? *found : TempoFlag{name, {}};
 }
 
+std::vector<std::string_view> flags_of(Version version) {
+  std::vector<std::string_view> names;
+  for (const TempoFlag& flag : tempo_flags())
+    if (flag.versions.contains(version)) names.push_back(flag.name);
+  return names;
+}
+
 std::string unknown_flag_hint(const TempoFlag& flag, Version version) {
   // A space means that the flag and its value were written as one argument. The hint does not
   // repeat the value, which may be a credential.
@@ -67,9 +75,7 @@ std::string unknown_flag_hint(const TempoFlag& flag, Version version) {
     return "write -backend-worker.compaction." +
            std::string(flag.name.substr(at + v2_compaction_prefix.size()));
   if (!flag.versions.empty()) return "remove it: only Tempo " + list_of(flag.versions) + " has it";
-  std::vector<std::string_view> known_flags;
-  for (const TempoFlag& other : tempo_flags())
-    if (other.versions.contains(version)) known_flags.push_back(other.name);
+  const auto known_flags = flags_of(version);
   return nearest_fix(flag.name, known_flags) ? did_you_mean(flag.name, known_flags)
                                              : "remove it; most settings exist only in tempo.yaml";
 }
@@ -154,6 +160,7 @@ bool has_invalid_value(const PassedFlag& flag, Version version) {
 struct FlagError {
   std::string flag;  // with its dash, and without a value
   Message message;
+  bool may_be_new = false;
 };
 
 std::vector<FlagError> find_invalid_flag_values(const ConfigSettings& settings) {
@@ -189,7 +196,9 @@ std::vector<FlagError> find_flag_errors(const ConfigSettings& settings) {
          {"unknown flag " +
               quoted_excerpt(dashed_name + (name.find(' ') == name.npos ? "" : " ...")) + " in " +
               summarize_names(containers) + ": Tempo would not start",
-          unknown_flag_hint(find_tempo_flag(name), settings.version)}});
+          unknown_flag_hint(find_tempo_flag(name), settings.version)},
+         is_later(settings.fit) && !is_gone(find_tempo_flag(name).versions, settings.version) &&
+             may_be_new_name(name, flags_of(settings.version))});
   }
   return errors;
 }
@@ -277,26 +286,25 @@ std::vector<std::string_view> find_unknown_flags(const std::vector<std::string>&
 }
 
 void check_flags(const StartReport& report) {
-  for (const auto& [flag, message] : find_flag_errors(report.reading().settings()))
-    report_at_field(code::manifest_unknown_flag, flag, message, report);
+  for (const auto& [flag, message, may_be_new] : find_flag_errors(report.reading().settings()))
+    report_at_field(about_name(code::manifest_unknown_flag, may_be_new), flag, message, report);
   if (const auto message = describe_command_starting_with_flag(report.reading().settings()))
     report_at_field(code::manifest_flag_as_command, "command", *message, report);
   std::set<std::string> reported;
   for (const TempoContainer& container : report.reading().settings().containers) {
     if (container.has_own_image) continue;
-    for (const auto& [flag, message] :
-         find_ignored_arguments(container, report.reading().version()))
-      if (reported.insert(flag).second)
-        report_at_field(code::manifest_swallowed_flag, flag, message, report);
+    for (const FlagError& error : find_ignored_arguments(container, report.reading().version()))
+      if (reported.insert(error.flag).second)
+        report_at_field(code::manifest_swallowed_flag, error.flag, error.message, report);
   }
 }
 
 FileResult judge_flags(const ConfigSettings& settings) {
   Report report(settings.max_diagnostics);
-  report.allow_for_later(settings);
+  report.judge_for(settings);
   for (const FlagError& error : find_flag_errors(settings))
-    report.add(code::manifest_unknown_flag, {}, Path{.name = error.flag},
-               [&] { return error.message; });
+    report.add(about_name(code::manifest_unknown_flag, error.may_be_new), {},
+               Path{.name = error.flag}, [&] { return error.message; });
   FileResult result;
   report.finish(std::string_view(), result);
   return result;

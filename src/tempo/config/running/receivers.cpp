@@ -10,6 +10,7 @@
 #include "tempo/config/rules/config_rule.hpp"
 #include "tempo/config/running/receiver_fields.hpp"
 #include "tempo/config/running/running_rule.hpp"
+#include "tempo/findings/later_release.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/findings/path.hpp"
 #include "tempo/findings/quoting.hpp"
@@ -185,7 +186,8 @@ class ReceiverReader {
     const auto holds = field.versions.holds_for(version);
     if (holds == VersionSet::Holds::always) return true;
     const bool is_certain = holds == VersionSet::Holds::never;
-    FindingInfo info = finding_code_for_unknown_key(block);
+    FindingInfo info =
+        finding_for_unknown_key(block, is_certain && !is_gone(field.versions, version));
     if (!is_certain) info.effect = Effect::warning;
     report_error(info, key, path, [&] {
       const auto* const prefix = block == Shape::receivers ? "no receiver " : "no field ";
@@ -202,7 +204,10 @@ class ReceiverReader {
   void report_unknown(Shape block, std::string_view name, GoNode key, const Path& path) {
     constexpr std::uint64_t cost_per_hint = 60'000;  // instructions
     receivers_.is_whole = false;
-    report_error(finding_code_for_unknown_key(block), key, path, [&] {
+    const bool may_be_new = is_later(reading_.settings().fit) && charge_budget(cost_per_hint) &&
+                            find_blocks_with_field(name, block).empty() &&
+                            may_be_new_name(name, names_in(block));
+    report_error(finding_for_unknown_key(block, may_be_new), key, path, [&] {
       const auto* const prefix = block == Shape::receivers ? "unknown receiver " : "unknown field ";
       Message message{
           prefix + quoted_excerpt(key.as_string()) + std::string(distributor_fails_suffix), ""};
@@ -220,19 +225,25 @@ class ReceiverReader {
                         path.parent->text() + '.' + destinations[0] + '.' + std::string(name)};
       return;
     }
-    std::vector<std::string_view> known_names;
-    for (const auto& field : receiver_fields(block)) {
-      if (!field.versions.contains(reading_.version())) continue;
-      known_names.push_back(field.name);
-      if (name.starts_with(std::string(field.name) + '_'))  // "tls_settings"
-        message.hint = "did you mean " + in_quotes(field.name) + '?';
-    }
+    const auto known_names = names_in(block);
+    for (const std::string_view known : known_names)
+      if (name.starts_with(std::string(known) + '_'))  // "tls_settings"
+        message.hint = "did you mean " + in_quotes(known) + '?';
     if (name == path.name) message.fix = nearest_fix(name, known_names);
     if (message.fix || message.hint.empty()) message.hint = did_you_mean(name, known_names);
   }
 
-  static const FindingInfo& finding_code_for_unknown_key(Shape block) {
-    return block == Shape::receivers ? code::config_unknown_value : code::config_invalid_receiver;
+  [[nodiscard]] std::vector<std::string_view> names_in(Shape block) const {
+    std::vector<std::string_view> names;
+    for (const auto& field : receiver_fields(block))
+      if (field.versions.contains(reading_.version())) names.push_back(field.name);
+    return names;
+  }
+
+  static FindingInfo finding_for_unknown_key(Shape block, bool may_be_new) {
+    return block == Shape::receivers
+               ? about_name(code::config_unknown_value, may_be_new)
+               : about_name(code::config_invalid_receiver, may_be_new, NewName::field);
   }
 
   template <class MakeMessage>

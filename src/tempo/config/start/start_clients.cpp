@@ -164,10 +164,8 @@ void check_start_clients(StartReport& report) {
   const StartScene& scene = report.scene();
   if (scene.runs(module::distributor) && scene.has_kafka()) check_kafka(report);
   if (!scene.runs(module::store) || !since_3_1.contains(report.reading().version())) return;
-  // The release notes of Tempo 3.1 confirm that it validates these TLS fields. No older version has
-  // them, so the finding applies to all versions.
   for (const ClientBlock& redis : cache_clients(report.reading(), "redis"))
-    ClientChecker{redis, module::store, VersionSet::all(), report}.check_tls();
+    ClientChecker{redis, module::store, since_3_1, report}.check_tls();
 }
 
 }  // namespace tempo_admission::tempo

@@ -33,8 +33,10 @@ void check_forwarder(GoNode item, const Path& path, StartReport& report) {
                {"forwarder without a name: the distributor would not start",
                 "add the name that tenants use in 'forwarders', for example name: collector"});
   const auto backend = fields.text("backend");
-  if (backend == "otlpgrpc" || has_env_syntax(fields.last("backend"))) return;
-  report.add(code::config_unknown_value, path, fields.place_of("backend"),
+  constexpr auto known = std::to_array<std::string_view>({"otlpgrpc"});
+  if (is_one_of(backend, known) || has_env_syntax(fields.last("backend"))) return;
+  report.add(about_name(code::config_unknown_value, may_be_new_name(backend, known)), path,
+             fields.place_of("backend"),
              Message{(backend.empty()
                           ? "forwarder without a backend"
                           : "unknown backend " + quoted_or_redacted(backend) + " of a forwarder") +
@@ -56,8 +58,9 @@ using Roles = std::vector<std::string_view>;
 void check_role(GoNode role, const Path& path, Roles& claimed, StartReport& report) {
   if (has_env_syntax(role)) return;
   const auto name = role.as_string();
+  const auto unknown = about_name(code::config_unknown_value, may_be_new_name(name, known_roles));
   if (!is_one_of(name, known_roles))
-    return report.reading().report().add(code::config_unknown_value, position_of(role), path, [&] {
+    return report.reading().report().add(unknown, position_of(role), path, [&] {
       const Roles known(known_roles.begin(), known_roles.end());
       return Message{
           "unknown role " + quoted_or_redacted(name) + " of a cache" + std::string(no_start),

@@ -156,7 +156,7 @@ struct LimitedName {
 constexpr auto limited_names = std::to_array<LimitedName>({
     {"v2", VersionSet::before(Version::v3_0)},
     {"vParquet2", VersionSet::before(Version::v2_9)},
-    {"vParquet3", VersionSet::before(Version::v3_1)},  // by the release notes of 3.1
+    {"vParquet3", VersionSet::before(Version::v3_1)},
     {"vParquet4", VersionSet::since(Version::v2_5)},
     {"vParquet5-preview2", VersionSet::of(Version::v2_9)},
     {"vParquet5", VersionSet::since(Version::v2_10)},
@@ -208,15 +208,19 @@ void report_name(const NameRow& row, std::string_view name, const ConfigValue& v
           .quoting({name});
   if (is_one_of(name, row.names)) report.note_stop(~versions_taking(name));
   if (is_one_of(name, row.names))
-    return report.add(code::config_unknown_value, row.path, value,
-                      Message{"Tempo " + std::string(to_string(version)) + " has no " + what + ' ' +
-                                  quoted_or_redacted(name) + consequence,
-                              "remove the line to use the default; this value is valid in Tempo " +
-                                  list_of(versions_taking(name))}
-                          .quoting({name}));
+    return report.add(
+        about_name(code::config_unknown_value, !is_gone(versions_taking(name), version)), row.path,
+        value,
+        Message{"Tempo " + std::string(to_string(version)) + " has no " + what + ' ' +
+                    quoted_or_redacted(name) + consequence,
+                "remove the line to use the default; this value is valid in Tempo " +
+                    list_of(versions_taking(name))}
+            .quoting({name}));
   const bool is_whole = row.form == Form::required || row.form == Form::optional;
   if (is_whole && !name.empty()) words.fix = nearest_fix(name, candidates);
-  report.add_for(row.versions, code::config_unknown_value, row.path, value, words);
+  report.add_for(row.versions,
+                 about_name(code::config_unknown_value, may_be_new_name(name, row.names)), row.path,
+                 value, words);
 }
 
 void check_value(const NameRow& row, const ConfigValue& value, StartReport& report) {
@@ -251,6 +255,11 @@ std::string target_hint(std::string_view name, Version version) {
   return "it is a target of Tempo " + list_of(versions_with_target(name));
 }
 
+bool may_be_new_target(std::string_view name, Version version) {
+  return !is_gone(versions_with_target(name), version) &&
+         may_be_new_name(name, targets_of(version));
+}
+
 void check_target(StartReport& report) {
   const auto value = report.written("target");
   if (value.row == nullptr) return;
@@ -264,7 +273,8 @@ void check_target(StartReport& report) {
               target_hint(name, version)}
           .quoting({name});
   if (!name.empty() && !is_target(name)) words.fix = nearest_fix(name, targets_of(version));
-  report.add(code::config_unknown_value, "target", value, words);
+  report.add(about_name(code::config_unknown_value, may_be_new_target(name, version)), "target",
+             value, words);
 }
 
 // Of the workloads, which win over the file's own. One finding for all of them: they have one
@@ -273,15 +283,18 @@ void check_target_flags(StartReport& report) {
   const auto& reading = report.reading();
   std::string unknown;
   std::string hints;
+  bool may_be_new = true;
   for (const std::string& target : reading.settings().targets) {
     if (is_target(target, reading.version())) continue;
+    may_be_new = may_be_new && may_be_new_target(target, reading.version());
     unknown += (unknown.empty() ? "" : ", ") + quoted_excerpt(target);
     hints += (hints.empty() ? "" : "; ") + quoted_excerpt(target) + ": " +
              target_hint(target, reading.version());
   }
   if (unknown.empty()) return;
   reading.report().add(
-      code::config_unknown_value, report.place_for("target"), Path{.name = "target"}, [&] {
+      about_name(code::config_unknown_value, may_be_new), report.place_for("target"),
+      Path{.name = "target"}, [&] {
         return Message{"a workload would not start because its -target is unknown: " + unknown,
                        hints};
       });

@@ -20,6 +20,7 @@ enum class Bound : std::uint8_t {
   ticker,          // above 0
   pausing_ticker,  // 0 turns it off
   above_zero,
+  below_one,
   not_zero,
   not_negative,
   shards,
@@ -39,6 +40,7 @@ struct NumberRow {
 // In the other releases, a heartbeat of 0 is turned off (dskit, LifecyclerConfig.Validate()).
 constexpr auto checks_heartbeats =
     VersionSet::of(Version::v2_8_4) | VersionSet::since(Version::v2_9_3);
+constexpr auto checks_bloom_rate = VersionSet::since(Version::v2_8);
 constexpr auto checks_metrics_queries = VersionSet::since(Version::v2_5);
 
 constexpr Modules pollers = module::querier | module::query_frontend | module::compactor |
@@ -107,10 +109,14 @@ constexpr auto number_rows = std::to_array<NumberRow>({
     {"query_frontend.search.target_bytes_per_job", module::query_frontend, Bound::above_zero},
     {"query_frontend.trace_by_id.query_shards", module::query_frontend, Bound::shards},
     {"storage.trace.block.bloom_filter_false_positive", module::store, Bound::above_zero},
+    {"storage.trace.block.bloom_filter_false_positive", module::store, Bound::below_one,
+     &StartScene::always, checks_bloom_rate},
     {"storage.trace.block.bloom_filter_shard_size_bytes", module::store, Bound::above_zero},
     {"storage.trace.block.v2_index_downsample_bytes", module::store, Bound::above_zero},
     {"storage.trace.block.v2_index_page_size_bytes", module::store, Bound::above_zero},
     {"block_builder.block.bloom_filter_false_positive", module::block_builder, Bound::above_zero},
+    {"block_builder.block.bloom_filter_false_positive", module::block_builder, Bound::below_one,
+     &StartScene::always, checks_bloom_rate},
     {"block_builder.block.bloom_filter_shard_size_bytes", module::block_builder, Bound::above_zero},
     {"block_builder.block.v2_index_downsample_bytes", module::block_builder, Bound::above_zero},
     {"block_builder.block.v2_index_page_size_bytes", module::block_builder, Bound::above_zero},
@@ -138,6 +144,7 @@ constexpr std::int64_t min_age = 10;
 
 bool is_out_of(Bound bound, std::int64_t value) {
   if (bound == Bound::ticker || bound == Bound::above_zero) return value <= 0;
+  if (bound == Bound::below_one) return value > 1;  // See sign_of().
   if (bound == Bound::not_zero) return value == 0;
   if (bound == Bound::connection_age) return value != 0 && value < min_age;
   if (bound == Bound::shards) return value < 2 || value > max_shards;
@@ -152,6 +159,8 @@ std::string requirement(Bound bound, bool is_duration) {
     case Bound::ticker:
     case Bound::above_zero:
       return "must be above " + zero;
+    case Bound::below_one:
+      return "must be below 1";
     case Bound::not_zero:
       return "must not be " + zero;
     case Bound::shards:
@@ -191,11 +200,12 @@ std::optional<std::int64_t> parse_duration(const ConfigValue& value, std::string
 }
 
 struct Number {
-  std::int64_t value = 0;  // of a fraction: its sign
+  std::int64_t value = 0;  // of a fraction: its sign, but 2 if it is 1 or more
   std::string text;
 };
 
 Number sign_of(double number) {
+  if (number >= 1) return {2, number_text(number)};
   return {number <= 0 ? (number < 0 ? -1 : 0) : 1, number_text(number)};
 }
 

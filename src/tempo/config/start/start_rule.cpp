@@ -51,10 +51,7 @@ void StartReport::add_for(VersionSet versions, FindingInfo code, std::string_vie
                           const ConfigValue& value, Message message) {
   const auto holds = versions.holds_for(reading_.version());
   if (holds == VersionSet::Holds::never) return;
-  if (!is_confirmed(versions.first())) {
-    code.effect = Effect::warning;
-    message.message += ", if this release is like Tempo's main branch";
-  } else if (holds == VersionSet::Holds::always) {
+  if (holds == VersionSet::Holds::always) {
     note_stop(versions);
   } else {
     code.effect = Effect::warning;

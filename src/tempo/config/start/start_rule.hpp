@@ -45,8 +45,7 @@ class StartReport {
     if (versions != VersionSet::all()) reading_.report().versions().has_disputed_stop = true;
   }
   // For a rule that holds for these versions. Where they are only some patches of a minor whose
-  // patch is not known, the finding is a warning that names them. It is a warning too if the
-  // first of them is not confirmed: only Tempo's main branch is known to have that rule.
+  // patch is not known, the finding is a warning that names them.
   void add_for(VersionSet versions, FindingInfo code, std::string_view path,
                const ConfigValue& value, Message message);
 

@@ -5,6 +5,7 @@
 #include <initializer_list>
 #include <string>
 
+#include "tempo/findings/later_release.hpp"
 #include "tempo/findings/quoting.hpp"
 #include "tempo/strict/types/block_fields.hpp"
 #include "tempo/strict/types/go_texts.hpp"
@@ -80,12 +81,19 @@ TypeFault http_headers_fault(const BlockFields& fields) {
   return std::nullopt;
 }
 
+// An empty value is allowed only if `names` has one.
+TypeFault unless_one_of(GoNode node, std::initializer_list<std::string_view> names,
+                        std::string_view wanted) {
+  if (!node || is_one_of(node.as_string(), names)) return std::nullopt;
+  ValueFault fault = unexpected(node, wanted, "").value();
+  fault.may_be_new_name = may_be_new_name(node.as_string(), names);
+  return fault;
+}
+
 TypeFault message_type_fault(const BlockFields& fields) {
-  const auto node = fields.last("protobuf_message");
-  if (!node ||
-      is_one_of(node.as_string(), {"prometheus.WriteRequest", "io.prometheus.write.v2.Request"}))
-    return std::nullopt;
-  return unexpected(node, "prometheus.WriteRequest or io.prometheus.write.v2.Request", "");
+  return unless_one_of(fields.last("protobuf_message"),
+                       {"prometheus.WriteRequest", "io.prometheus.write.v2.Request"},
+                       "prometheus.WriteRequest or io.prometheus.write.v2.Request");
 }
 
 TypeFault bearer_fault(const BlockFields& fields) {
@@ -129,10 +137,8 @@ TypeFault oauth2_fault(const BlockFields& fields) {
       return ValueFault{block.node(), "expected " + in_quotes(name) + " in 'oauth2'"};
   if (block.text("grant_type") != jwt_bearer) return several_fault(block, "client_secret");
   if (auto fault = several_fault(block, "client_certificate_key")) return fault;
-  if (is_one_of(block.text("signature_algorithm"), {"", "RS256", "RS384", "RS512"}))
-    return std::nullopt;
-  return unexpected(block.last("signature_algorithm"),
-                    "a signature algorithm (RS256, RS384 or RS512)", "");
+  return unless_one_of(block.last("signature_algorithm"), {"", "RS256", "RS384", "RS512"},
+                       "a signature algorithm (RS256, RS384 or RS512)");
 }
 
 // A bearer token becomes an authorization.
@@ -253,9 +259,10 @@ TypeFault check_oauth2(GoNode node, TenantRegexes&) {
 
 TypeFault check_azuread(GoNode node, TenantRegexes&) {
   const BlockFields fields(node);
-  if (!is_one_of(fields.text("cloud"), {"", "AzurePublic", "AzureGovernment", "AzureChina"}))
-    return unexpected(fields.last("cloud"), "a cloud (AzurePublic, AzureGovernment or AzureChina)",
-                      "");
+  if (auto fault =
+          unless_one_of(fields.last("cloud"), {"", "AzurePublic", "AzureGovernment", "AzureChina"},
+                        "a cloud (AzurePublic, AzureGovernment or AzureChina)"))
+    return fault;
   const auto scope = fields.text("scope");
   if (!std::all_of(scope.begin(), scope.end(), is_scope_character))
     return ValueFault{fields.last("scope"),

@@ -8,6 +8,7 @@
 #include <utility>
 #include <variant>
 
+#include "tempo/findings/later_release.hpp"
 #include "tempo/findings/quoting.hpp"
 #include "tempo/strict/types/block_fields.hpp"
 #include "tempo/strict/types/go_texts.hpp"
@@ -71,6 +72,7 @@ TypeFault not_one_of(std::string_view kind, Choices choices, GoNode node) {
   // A field that takes nothing but these words holds no secret.
   auto fault = unexpected(node, wanted, choice_hint(choices, node.as_string()));
   if (looks_like_secret(node.as_string())) return fault;
+  fault->may_be_new_name = may_be_new_name(node.as_string(), choices);
   fault->message = "expected " + wanted + ", found " + quoted_excerpt(node.as_string());
   fault->quoted_value = node.as_string();
   return fault;

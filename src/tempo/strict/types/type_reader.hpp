@@ -22,6 +22,7 @@ struct ValueFault {
   std::string message;              // says what is accepted
   std::string hint{};               // may be empty
   std::string_view quoted_value{};  // if the message repeats the node
+  bool may_be_new_name = false;  // The field takes one of a few names, and this may be a new one.
 };
 
 // `node` is not keeps_old_value(): go-yaml v2 would not ask the type.

@@ -94,8 +94,8 @@ TEST(StartNames, OfTheTargetsOfWorkloadsAreModulesToo) {
 
 TEST(StartNames, OfANewerReleaseAreWarnings) {
   ConfigSettings settings;
-  settings.is_newer = true;
-  const auto judgement = judge_config("storage: {trace: {backend: s4}}\n", settings);
+  settings.fit = Fit::later_minor;
+  const auto judgement = judge_config("storage: {trace: {backend: swift}}\n", settings);
   ASSERT_EQ(judgement.diagnostics.size(), 1U);
   EXPECT_EQ(judgement.diagnostics.front().severity, Severity::warning);
 }
