@@ -55,6 +55,8 @@ struct OverridesSettings : TempoProcess {
 struct ConfigSettings : TempoProcess {
   // -target of each workload; it wins over the file's `target`. Empty: none is known.
   std::vector<std::string> targets = {};
+  // The file belongs to the chart that runs each component with a -target of its own.
+  bool is_distributed = false;
   // The version that reads the file now: defaults that differ from it are findings.
   std::optional<Version> upgraded_from = {};
   // All that read the file, whatever their image and flags. Empty: none is known.

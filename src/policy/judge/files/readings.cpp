@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "policy/model/object_filter.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/tempo/expansion_syntax.hpp"
 
@@ -170,6 +171,8 @@ tempo::ConfigSettings Readings::config_settings(const ConfigMapText& text,
                                                 const ChosenVersion& version) const {
   tempo::ConfigSettings settings{process_of(text, version)};
   settings.targets = terms_.targets.empty() ? setup_.targets : terms_.targets;
+  settings.is_distributed =
+      object_.labels().find(helm_chart_label).value_or("").starts_with("tempo-distributed-");
   settings.upgraded_from = terms_.upgraded_from;
   settings.containers = setup_.containers;
   settings.keeps_defaults = terms_.keeps_defaults;

@@ -60,7 +60,7 @@ std::optional<std::vector<std::string>> defined_forwarders(const ConfigReading& 
 // A single binary has one ingester, whatever the file says.
 int replication_factor_of(const ConfigReading& reading) {
   const auto factor = reading.number("ingester.lifecycler.ring.replication_factor");
-  if (!factor || *factor <= 1 || !StartScene(reading).has_rings()) return 1;
+  if (!factor || *factor <= 1 || !StartScene(reading).runs_in_parts()) return 1;
   return static_cast<int>(std::min<std::int64_t>(*factor, std::numeric_limits<int>::max()));
 }
 

@@ -121,11 +121,11 @@ void check_needed(const Needed& row, StartReport& report) {
 }
 
 bool runs_in_parts(const StartReport& report) {
-  return report.scene().has_rings();
+  return report.scene().runs_in_parts();
 }
 
 bool has_kafka(const StartReport& report) {
-  return report.scene().has_kafka();
+  return runs_in_parts(report) && report.scene().has_kafka();
 }
 
 // With any other target, Tempo skips a generator that has no directory.

@@ -125,6 +125,13 @@ std::string_view StartScene::name_of(Modules any) const {
   return "Tempo";
 }
 
+// If nothing names a target, the chart can still tell that the default one does not run.
+bool StartScene::has_rings() const {
+  const ConfigSettings& settings = reading_.settings();
+  return runs_in_parts() ||
+         (settings.is_distributed && settings.targets.empty() && !reading_.node("target"));
+}
+
 bool StartScene::has_memberlist_tls() const {
   return has_rings() && reading_.flag("memberlist.tls_enabled");
 }

@@ -25,8 +25,10 @@ class StartScene {
   [[nodiscard]] bool always() const { return true; }
   [[nodiscard]] bool is_2_x() const { return reading_.version() < Version::v3_0; }
   [[nodiscard]] bool is_3_x() const { return !is_2_x(); }
+  // Returns whether a known target needs other processes.
+  [[nodiscard]] bool runs_in_parts() const { return !is_single_binary_; }
   // A single binary keeps its rings in memory, whatever the file says.
-  [[nodiscard]] bool has_rings() const { return !is_single_binary_; }
+  [[nodiscard]] bool has_rings() const;
   // Since 3.0, the parts of Tempo pass spans through Kafka.
   [[nodiscard]] bool has_kafka() const { return has_rings() && is_3_x(); }
   [[nodiscard]] bool has_memberlist_tls() const;
