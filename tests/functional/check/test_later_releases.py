@@ -107,8 +107,10 @@ def test_all_else_stays_an_error(kind, text, code, version):
     assert errors(judged(kind, text, version)) == [code]
 
 
-@pytest.mark.parametrize(("version", "expected"), [("2.10.11", []), ("2.10.10", ["config/unknown-field"]), ("3.1.2", ["config/unknown-field"]),
-                                                   ("3.1.99", ["config/newer-field"]), ("3.2.0", [])])
+@pytest.mark.parametrize(("version", "expected"), [
+    ("2.10.11", []), ("2.10.10", ["config/unknown-field"]), ("3.1.2", ["config/unknown-field"]),
+    ("3.1.99", ["config/newer-field"]), ("3.2.0", []),
+])
 def test_a_field_of_only_a_late_patch_does_not_count_as_removed(version, expected):
     assert errors(judged("--config", STORAGE + "memberlist: {cas_retry_max_backoff: 5s}\n", version)) == expected
 
@@ -187,7 +189,8 @@ def test_a_stored_new_field_holds_back_no_edit_and_hides_no_loss(tmp_path, versi
     assert policy.refusals(entries(field, keeping(720)), stored) == {"overrides/no-rate-limit"}
 
 
-@pytest.mark.parametrize("entry", [{"ingest": rate(5)["ingestion"]}, {"limits": rate(5)}, {"ingestion": {"rate_limit": 5, "burst_size": 5}}])
+@pytest.mark.parametrize("entry", [{"ingest": rate(5)["ingestion"]}, {"limits": rate(5)},
+                                   {"ingestion": {"rate_limit": 5, "burst_size": 5}}])
 def test_a_key_that_may_be_new_excuses_no_missing_rate(entry):
     found = judged("--overrides", json.dumps({"overrides": {"pier": entry}}), "3.99")
     assert {"overrides/newer-field", "overrides/no-rate-limit"} <= {finding["code"] for finding in found}

@@ -151,7 +151,8 @@ def test_broken_tls_of_redis_is_an_error(config, form, field, value, code):
         ),
         ({"metrics_generator": {"processor": {"span_metrics": {"subprocessors": {}}}}}, "config/unknown-field", "subprocessors"),
         (shards(span_pruning_enabled=True), "config/unknown-field", "span_pruning_enabled"),
-        ({"storage": {"trace": {**STORAGE, "block": {"bloom_filter_false_positive": 1.5}}}}, "config/out-of-range", "bloom_filter_false_positive"),
+        ({"storage": {"trace": {**STORAGE, "block": {"bloom_filter_false_positive": 1.5}}}},
+         "config/out-of-range", "bloom_filter_false_positive"),
         ({"storage": {"trace": {**STORAGE, "block": {"version": "vParquet3"}}}}, "config/unknown-value", "version"),
     ],
 )

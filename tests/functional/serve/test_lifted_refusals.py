@@ -126,7 +126,8 @@ def test_a_lifted_retention_needs_a_confirmation_and_breaks_a_limit(cluster, tmp
     assert not cluster.write(file("24h")).is_allowed
     folder = tmp_path_factory.mktemp("policy")
     assert not Policy(folder, {"suppressions": [suppression]}).passes_as_pull_request([file("1 month")], [file("720h")])
-    assert Policy(folder, {"suppressions": [suppression], "retention": [{"min": "7d", "placeholders": "allowed"}]}).refusals(file("1 month"))
+    limited = Policy(folder, {"suppressions": [suppression], "retention": [{"min": "7d", "placeholders": "allowed"}]})
+    assert limited.refusals(file("1 month"))
 
 
 def filled_in(refused, path):
