@@ -21,6 +21,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/endpoints.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"

@@ -39,6 +39,7 @@
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {
