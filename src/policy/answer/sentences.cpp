@@ -63,12 +63,15 @@ bool may_end_in_command_or_value(std::string_view clause) {
 
 std::vector<std::string> clauses_of(std::string_view text) {
   constexpr std::string_view separator = "; ";
+  constexpr std::string_view end_of_question = "? ";
   std::vector<std::string> clauses;
   std::size_t start = 0;
-  const std::size_t last = text.find(separator) == std::string_view::npos ? 0 : text.size();
+  const std::size_t last = text.find_first_of(";?") == std::string_view::npos ? 0 : text.size();
   for (std::size_t index = 0; index < last; index = find_closing_delimiter(text, index) + 1) {
-    if (!text.substr(index).starts_with(separator)) continue;
-    if (index > start) clauses.emplace_back(text.substr(start, index - start));
+    const bool is_question = text.substr(index).starts_with(end_of_question);
+    if (!is_question && !text.substr(index).starts_with(separator)) continue;
+    const std::size_t end = is_question ? index + 1 : index;
+    if (end > start) clauses.emplace_back(text.substr(start, end - start));
     start = index + separator.size();
   }
   if (start < text.size()) clauses.emplace_back(text.substr(start));

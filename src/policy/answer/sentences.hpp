@@ -10,7 +10,8 @@
 
 namespace tempo_admission::policy {
 
-// Splits the text at each "; " outside quotes and brackets, so that quoted user input stays whole.
+// Splits the text at each "; ", and after each question. Quotes and brackets are skipped, so that
+// quoted user input stays whole.
 [[nodiscard]] std::vector<std::string> clauses_of(std::string_view text);
 
 // Returns whether the text contains `name` as a whole word, and not only inside a longer word.
