@@ -49,11 +49,12 @@ def test_kubectl_names_the_object_and_every_fault_with_line_and_column(cluster, 
     assert done.returncode == 1
     printed = done.stderr.splitlines()
     headline = printed.index(f'The ConfigMap "{bad["metadata"]["name"]}" is invalid: ')
-    first, second = (line for line in printed[headline + 1:] if line.startswith("* "))
+    first, suppression, second, advice = printed[headline + 1:]
     assert first.startswith("* data[overrides.yaml].team-a.ingestion.rate_limit_byte: ") and "(overrides.yaml:4:7)" in first, first
     assert "Did you mean 'rate_limit_bytes'? If your Tempo accepts this" in first
-    assert 'path: "ingestion.rate_limit_byte"' in printed[headline + 2], "without a version label, the suppression follows its error"
+    assert 'path: "ingestion.rate_limit_byte"' in suppression, "without a version label, the suppression follows its error"
     assert second.startswith("* data[overrides.yaml].team-b: ") and "(overrides.yaml:5:3)" in second, second
+    assert "policy.suppressions" in advice, advice
 
 
 def test_bad_overrides_are_refused_at_once(cluster, namespace):

@@ -127,7 +127,7 @@ def test_a_lifted_retention_needs_a_confirmation_and_breaks_a_limit(cluster, tmp
     folder = tmp_path_factory.mktemp("policy")
     assert not Policy(folder, {"suppressions": [suppression]}).passes_as_pull_request([file("1 month")], [file("720h")])
     limited = Policy(folder, {"suppressions": [suppression], "retention": [{"min": "7d", "placeholders": "allowed"}]})
-    assert limited.refusals(file("1 month"))
+    assert limited.refusals(file("1 month")) == {"tenants/placeholder"}
 
 
 def filled_in(refused, path):
