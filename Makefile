@@ -99,7 +99,7 @@ site: ## Build the manual into a site with search, in build/site/html (SOURCE_UR
 	@.venv/bin/python scripts/site/build.py --source-url='$(SOURCE_URL)' --site-url='$(SITE_URL)'
 	@echo "To read it, run: python3 -m http.server --bind 127.0.0.1 --directory build/site/html"
 
-lint: ## clang-format, shellcheck, actionlint; clang-tidy, ruff and mypy on new files (clang-tidy skips what has passed; FULL=1: nothing; CHANGED=1: all but your edits)
+lint: ## clang-format, shellcheck, actionlint; clang-tidy, ruff and mypy on new files (clang-tidy skips what has passed or was released; FULL=1: nothing; CHANGED=1: all but your edits)
 	@scripts/setup.sh build test lint
 	@$(call configure,lint)
 	@.venv/bin/python tests/architecture/tidy_test.py --quiet

@@ -2,8 +2,9 @@
 # Runs the linters; every finding is an error. BUILD_DIR has compile_commands.json.
 # Usage: scripts/lint.sh BUILD_DIR [--full | --changed | --shipped | --all]
 #   without an option  clang-format, shellcheck and actionlint on all files; clang-tidy, vague_names.py, ruff and mypy on those
-#                      that scripts/lint-spared.txt does not list. clang-tidy and vague_names.py skip a file that has already passed
-#   --full             the same, but it first forgets what has passed, because a header can break a file that has not changed
+#                      that scripts/lint-spared.txt does not list. clang-tidy and vague_names.py skip a file that has already passed,
+#                      either on this machine or in the last release
+#   --full             the same, but it skips nothing, because a header can break a file that has not changed
 #   --changed          the same, but clang-tidy on what differs from HEAD and on the sources that include such a header
 #   --shipped          only clang-tidy, on all of src/
 #   --all              only clang-tidy, on the tests and benchmarks too
@@ -19,23 +20,24 @@ main() {
     if [[ $scope == --full ]]; then rm -rf "$stamp_folder"; fi
     if [[ $scope == --new || $scope == --full || $scope == --changed ]]; then
         new=$(scripts/new-files.sh scripts/lint-spared.txt)
+        new_cpp=$(grep -E '\.[ch]pp$' <<<"$new" | unreleased || true)
         step clang-format "$(files '*.cpp' '*.hpp')" clang-format-19 --dry-run -Werror
         step shellcheck "$(files '*.sh' .ci/run)" shellcheck --severity=warning --shell=bash
         step actionlint "$(files '.github/workflows/*.yml')" scripts/go-tool.sh actionlint
         step ruff "$(grep '\.py$' <<<"$new")" .venv/bin/ruff check --quiet --no-cache
         step mypy "$(grep '\.py$' <<<"$new" | grep -v '^tests/')" \
             .venv/bin/mypy --strict --follow-imports=silent --no-error-summary --cache-dir="$build_dir/mypy"
-        step "vague names" "$(grep -E '^(src|include)/.*\.[ch]pp$' <<<"$new")" \
+        step "vague names" "$(grep -E '^(src|include)/' <<<"$new_cpp")" \
             .venv/bin/python scripts/vague_names.py --stamps="$stamp_folder" "$build_dir"
     fi
     case $scope in
         # A new header is checked as a file of its own, so that the old headers it includes need not be.
-        --new | --full) tidy "$(grep -E '\.[ch]pp$' <<<"$new")" --more-checks=misc-include-cleaner --stamps="$stamp_folder" ;;
+        --new | --full) tidy "$new_cpp" --more-checks=misc-include-cleaner --stamps="$stamp_folder" ;;
         # These report findings in included headers, which no stamp covers.
         --changed) tidy "$(changed_sources | compiled)" --header-filter='/(src|include)/' ;;
         --shipped) tidy "$(files 'src/*.cpp')" --header-filter='/(src|include)/' ;;
         --all) tidy "$(files '*.cpp' | compiled)" --header-filter='/(src|include|tests|bench)/' ;;
-        *) sed -n '3,9s/^# //p' "$0" >&2; exit 2 ;;
+        *) sed -n '3,10s/^# //p' "$0" >&2; exit 2 ;;
     esac
     return "$status"
 }
@@ -51,6 +53,18 @@ step() {
 # files PATTERN...: of the repository; generated files are in build/ and not among them.
 files() {
     git ls-files --cached --others --exclude-standard -- "$@" | while read -r file; do [[ ! -f $file ]] || echo "$file"; done
+}
+
+# Leaves out the files that have not changed since the last release, which has passed `--full`. That is the last commit that gave the
+# changelog a version. The first commit of a shallow clone only seems to do so. Nothing is left out if the checks have changed since.
+unreleased() {
+    local release
+    release=$(git log -1 --min-parents=1 --format=%H -G'^## \[[0-9]' -- CHANGELOG.md 2>/dev/null) || true
+    if [[ $scope == --full || -z $release ]] || ! git diff --quiet "$release" -- .clang-tidy scripts/vague_names.py; then
+        cat
+    else
+        grep -Fxf <(git -c core.quotePath=false diff --name-only "$release"; git -c core.quotePath=false ls-files -o --exclude-standard)
+    fi
 }
 
 changed_sources() {

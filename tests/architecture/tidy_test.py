@@ -208,6 +208,43 @@ class FullLint(InRepository):
         self.assertFalse(self.lint_passes())
 
 
+class LastRelease(InRepository):
+    """The release has a finding in an unchanged file, which shows whether that file is linted."""
+
+    def setUp(self):
+        super().setUp()
+        self.write(".gitignore", "/*\n!/src\n!/CHANGELOG.md\n!/.clang-tidy\n")
+        self.write_sources({"src/a/released.cpp": BAD_NAME})
+        self.commit("## [Unreleased]\n")
+        self.commit("## [0.1.0]\n")
+
+    def commit(self, changelog):
+        self.write("CHANGELOG.md", changelog)
+        self.call("git", "add", "--all")
+        self.call("git", "-c", "user.name=a", "-c", "user.email=a@example.com", "commit", "--message=a").check_returncode()
+
+    def reported(self, *options):
+        return set(re.findall(r"src/a/(\w+)\.cpp:\d+:\d+: error", self.lint(*options).stdout))
+
+    def test_only_a_full_run_lints_what_has_not_changed_since(self):
+        self.assertTrue(self.lint_passes())
+        self.assertEqual({"released"}, self.reported("--full"))
+
+    def test_every_kind_of_change_is_linted(self):
+        self.write_sources({"src/a/committed.cpp": BAD_NAME})
+        self.commit("## [Unreleased]\n## [0.1.0]\n")
+        self.write_sources({"src/a/untracked.cpp": BAD_NAME, "src/a/b.cpp": BAD_NAME})
+        self.assertEqual({"committed", "untracked", "b"}, self.reported())
+
+    def test_other_checks_lint_everything(self):
+        self.write(".clang-tidy", CONFIGURATION + "# changed\n")
+        self.assertEqual({"released"}, self.reported())
+
+    def test_a_shallow_clone_lints_everything(self):
+        self.write(".git/shallow", self.call("git", "rev-parse", "HEAD").stdout)
+        self.assertEqual({"released"}, self.reported())
+
+
 class VagueNames(InRepository):
     FAULTS = ("inline int local() { const int one = 1; return one; }",
               "int parameter(int what);",
