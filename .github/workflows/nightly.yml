@@ -15,7 +15,7 @@ jobs:
   long:
     uses: ./.github/workflows/stages.yml # zizmor: ignore[self-repository] actionlint refuses $/
     with:
-      stages: '["full-test e2e suites conformance", "cost soak", "full-lint", "dev", "tidy", "fuzz asan asan-soak", "reproducible", "gitops oldest"]'
+      stages: '["full-test full-e2e suites conformance", "cost soak", "full-lint", "dev", "tidy", "fuzz asan asan-soak", "reproducible", "gitops oldest"]'
 
   # ThreadSanitizer turns address randomization off for itself, which Docker's seccomp profile forbids.
   threads:

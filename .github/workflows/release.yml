@@ -34,7 +34,7 @@ jobs:
     needs: version
     uses: ./.github/workflows/stages.yml # zizmor: ignore[self-repository] actionlint refuses $/
     with:
-      stages: '["full-test", "full-lint", "e2e", "chart", "package"]'
+      stages: '["full-test", "full-lint", "full-e2e", "chart", "package"]'
 
   debian-13:
     needs: version

@@ -4,11 +4,12 @@ import json
 import os
 import re
 import shutil
+import signal
 import subprocess
 import unittest
 
 import yaml
-from in_folder import InFolder
+from in_folder import PATIENCE_SECONDS, InFolder
 from rooms import ROOT
 
 GATE = ["test", "lint", "syntax-13", "e2e", "chart", "package"]
@@ -18,7 +19,7 @@ class Run(InFolder):
     def ci(self, *arguments, make="true", fresh_debian="true", minutes=None):
         """Returns the exit code and the result of each stage that ran."""
         script = (ROOT / ".ci/run").read_text()
-        self.write(".ci/run", re.sub(r"(?m)^(e2e +gate +)\d+", rf"\g<1>{minutes}", script) if minutes else script)
+        self.write(".ci/run", re.sub(r"(?m)^(e2e +main +)\d+", rf"\g<1>{minutes}", script) if minutes else script)
         self.write("bin/make", f"#!/bin/sh\n{make}\n")
         for name in ("scripts/fresh-debian.sh", "tests/workstation/run.sh"):
             self.write(name, f"#!/bin/sh\n{fresh_debian}\n")
@@ -33,6 +34,26 @@ class Run(InFolder):
 
     def test_a_stage_that_fails_fails_the_run_and_the_others_go_on(self):
         self.assertEqual((1, {**dict.fromkeys(GATE, "passed"), "lint": "FAILED"}), self.ci(make='[ "$1" != lint ]'))
+
+    def test_the_two_groups_run_at_the_same_time_and_only_the_second_gives_way(self):
+        # Each of the two stages ends only after the other one has started.
+        meet = 'nice >"$1"; case $1 in e2e | lint) until [ -e e2e ] && [ -e lint ]; do sleep 0.01; done; esac'
+        self.assertEqual((0, dict.fromkeys(GATE, "passed")), self.ci(make=meet, minutes=1))
+        self.assertEqual([os.nice(0), 19], [int((self.folder / name).read_text()) for name in ("e2e", "lint")])
+
+    def test_failed_tests_end_the_gate_and_the_stage_beside_them(self):
+        result = self.ci(make="until [ -s pid ]; do sleep 0.01; done; false", fresh_debian="echo $$ >pid; exec sleep 600")
+        self.assertEqual((1, {"test": "FAILED"}), result)
+        self.assertRaises(ProcessLookupError, os.kill, int((self.folder / "pid").read_text()), 0)
+
+    def test_ctrl_c_ends_both_groups(self):
+        self.ci("lint", make='[ "$1" = lint ] || { echo $$ >main; exec sleep 600; }', fresh_debian="echo $$ >side; exec sleep 600")
+        gate, pid_files = self.start("bash", ".ci/run"), [self.folder / "main", self.folder / "side"]
+        self.wait_while_running(gate, lambda: all(file.exists() and file.read_text() for file in pid_files))
+        os.killpg(gate.pid, signal.SIGINT)
+        self.assertNotEqual(0, gate.wait(PATIENCE_SECONDS))
+        for file in pid_files:
+            self.assertRaises(ProcessLookupError, os.kill, int(file.read_text()), 0)
 
     def test_a_stage_that_does_not_finish_fails_the_run(self):
         code, stages = self.ci(make='[ "$1" != e2e ] || exec sleep 600', minutes=0.002)

@@ -69,7 +69,7 @@ def test_the_schemas_are_among_the_checksums(checkout):
 def test_only_a_tag_publishes_and_only_after_the_gate():
     jobs = jobs_of("release.yml")
     of_pull_request = jobs_of("ci.yml")["gate"]["with"]["stages"]
-    assert jobs["gate"]["with"]["stages"] == of_pull_request.replace('"test"', '"full-test"').replace('"lint"', '"full-lint"')
+    assert jobs["gate"]["with"]["stages"] == re.sub(r'"(test|lint|e2e)"', r'"full-\1"', of_pull_request)
     assert jobs["debian-13"]["with"] == jobs_of("ci.yml")["debian-13"]["with"]
 
     def waits_for(job, earlier):
