@@ -53,7 +53,7 @@ struct DecodedTree {
   std::map<std::uint32_t, std::string> new_texts;            // of Rewriting::new_plain and new_text
   std::map<std::uint32_t, std::vector<DecodedEntry>> lists;  // of mappings with has_entries
   bool has_root = false;
-  bool has_keys_as_written = false;  // all are strings; no aliases, merges or marks
+  bool has_keys_as_written = false;  // all are strings that no Rewriter saw; no aliases or merges
   bool may_hold_merge_text = true;   // false only if no string is "<<"
   bool is_direct = false;            // of read_as_go_v2(): `nodes` has only the texts of !!binary
   GoOutcome outcome = GoOutcome::accepted;

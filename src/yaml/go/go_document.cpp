@@ -107,6 +107,26 @@ void add_children(const GoNode& node, std::vector<std::pair<GoNode, StringRole>>
   }
 }
 
+bool has_any_of(std::string_view string, std::string_view characters) {
+  return std::ranges::any_of(characters, [&](char c) { return string.find(c) != string.npos; });
+}
+
+// Returns the records that have one of the characters, in the order of the file, with their roles.
+// The tree must have its keys as written.
+std::vector<std::pair<std::uint32_t, StringRole>> find_scalars_with(std::string_view characters,
+                                                                    const DecodedTree& tree) {
+  const auto& written = tree.written();
+  std::vector roles(written.records.size(), StringRole::value);
+  for (const Record& record : written.records)
+    for (std::uint32_t i = 0; record.kind == RecordKind::mapping && i < record.count; i += 2)
+      roles[written.children[record.first + i]] = StringRole::key;
+  std::vector<std::pair<std::uint32_t, StringRole>> found;
+  for (std::uint32_t record = 0; record < roles.size(); ++record)
+    if (has_any_of(string_of(tree, record, false), characters))
+      found.emplace_back(record, roles[record]);
+  return found;
+}
+
 void conclude(DecodedTree& tree) {
   auto& diagnostics = tree.diagnostics;
   const auto refuses = [](const Diagnostic& diagnostic) { return diagnostic.tempo_rejects; };
@@ -209,7 +229,7 @@ bool GoNode::has_distinct_keys() const {
   if (!tree_->has_keys_as_written) return unusual_view();
   if (kind_ != NodeKind::scalar) return {};
   const DecodedNode node = tree_->nodes[index_];
-  if (node.rewriting > Rewriting::plain) return unusual_view();
+  if (node.rewriting > Rewriting::plain || node.is_marked) return unusual_view();
   const Record& scalar = tree_->written().records[index_];
   const auto string = tree_->written().text_of(scalar);
   return {.string = string,
@@ -374,11 +394,16 @@ GoDocument read_as_go_v2(std::string_view text, const Limits& limits) {
 
 // Visits each node once in each role, however many aliases lead to it.
 void GoDocument::rewrite_strings(std::string_view characters, const Rewriter& rewriter) {
-  tree_->has_keys_as_written = false;
   if (!tree_->has_root) return;
+  std::vector open = {std::pair(root(), StringRole::value)};
+  if (tree_->has_keys_as_written) {  // Without aliases and merges, the scalars need no walk.
+    open.clear();
+    for (const auto& [record, role] : find_scalars_with(characters, *tree_))
+      open.emplace_back(GoNode(tree_.get(), record), role);
+  }
   std::vector<bool> seen(2 * tree_->nodes.size());  // by record and role
   std::map<std::uint32_t, std::string> changed;     // stored last: both roles see the old text
-  for (std::vector open = {std::pair(root(), StringRole::value)}; !open.empty();) {
+  while (!open.empty()) {
     const auto [node, role] = open.back();
     open.pop_back();
     const std::uint32_t record = tree_->target_of(node.index_);
@@ -386,9 +411,8 @@ void GoDocument::rewrite_strings(std::string_view characters, const Rewriter& re
     if (record == no_record || seen[slot]) continue;
     seen[slot] = true;
     add_children(node, open);
-    const std::string_view string = node.as_string();
-    if (std::ranges::none_of(characters, [&](char c) { return string.find(c) != string.npos; }))
-      continue;
+    if (!has_any_of(node.as_string(), characters)) continue;
+    tree_->has_keys_as_written &= role != StringRole::key;
     auto rewritten = rewriter(node, role);
     if (rewritten.is_marked) tree_->nodes[record].is_marked = true;
     if (rewritten.text) changed[record] = std::move(*rewritten.text);
