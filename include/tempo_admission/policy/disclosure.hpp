@@ -3,6 +3,7 @@
 // allowed, so whatever else a rule has put into it stays behind.
 #pragma once
 
+#include <span>
 #include <string_view>
 #include <tuple>
 
@@ -49,6 +50,7 @@ namespace policy {
 // Removes credentials from all that a denial, a warning, the audit record, the log or a report may
 // repeat.
 void redact_credentials(Finding& finding);
+void redact_credentials(std::span<Finding> findings);
 
 // Leaves only the scheme and the host of each URL that the diagnostic quotes from a file. Returns
 // whether anything has changed.

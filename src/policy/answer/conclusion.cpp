@@ -178,7 +178,7 @@ Decision conclude(const Policy& policy, ReviewResult result) {
   Decision decision{std::move(result)};
   for (const TextRule& rule : policy.model().texts) attach_rule_reason(rule, decision.findings);
   for (const auto& rule : policy.model().services) attach_rule_reason(rule, decision.findings);
-  for (auto& finding : decision.findings) redact_credentials(finding);
+  redact_credentials(decision.findings);
   for (auto& suppressed : decision.suppressed) redact_credentials(suppressed.finding);
   if (decision.findings.empty()) return decision;
   drop_confirmation_hints_if_retention_refused(decision.findings);

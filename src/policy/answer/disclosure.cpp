@@ -1,5 +1,6 @@
 #include "tempo_admission/policy/disclosure.hpp"
 
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -10,6 +11,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/tempo/field_tree.hpp"
+#include "tempo_admission/tempo/redactor.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::policy {
@@ -31,10 +33,16 @@ Diagnostic with_only_meaning_and_advice(const Diagnostic& warning) {
 
 }  // namespace
 
+void redact_credentials(std::span<Finding> findings) {
+  tempo::Redactor redactor;
+  for (Finding& finding : findings)
+    for_each_text(finding, [&](std::string& text, Content content) {
+      if (needs_redaction(content) && !text.empty()) redactor.redact(text);
+    });
+}
+
 void redact_credentials(Finding& finding) {
-  for_each_text(finding, [](std::string& text, Content content) {
-    if (needs_redaction(content) && !text.empty()) tempo::redact(text);
-  });
+  redact_credentials({&finding, 1});
 }
 
 // A hint's own URLs are examples, so it is redacted only if the finding quotes a URL elsewhere.

@@ -9,6 +9,7 @@
 #include "tempo_admission/base/member_contents.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/redactor.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/block_lines.hpp"
 #include "tempo_admission/yaml/nested_entries.hpp"
@@ -35,14 +36,14 @@ std::size_t max_moves(std::size_t max_diagnostics, const LineIndex& lines) {
   return std::min(max_diagnostics, lines_of_all_moves / lines.line_count());
 }
 
-void redact_texts(Diagnostic& found) {
-  for_each_text(found, [](std::string& text, Content content) {
+void redact_texts(Diagnostic& found, Redactor& redactor) {
+  for_each_text(found, [&](std::string& text, Content content) {
     // A key may hold a credential, too: "password:hunter2" lacks a blank. Paths are compared
     // later, so they are not cut.
     if (content == Content::path)
       redact(text, text.size());
     else if (needs_redaction(content) && !text.empty())
-      redact(text);
+      redactor.redact(text);
   });
 }
 
@@ -286,8 +287,9 @@ void Report::finish(std::span<const std::string_view> parts, FileResult& result)
   const auto place = [](const Diagnostic* what) { return std::pair(what->part, what->position); };
   if (!std::ranges::is_sorted(kept, {}, place)) std::ranges::stable_sort(kept, {}, place);
   result.diagnostics.reserve(kept.size());
+  Redactor redactor;
   for (Diagnostic* found : kept) {
-    redact_texts(*found);
+    redact_texts(*found, redactor);
     result.diagnostics.push_back(std::move(*found));
   }
   result.more_diagnostics = more_ + entries_.size() - kept.size();

@@ -7,6 +7,7 @@
 
 #include "table.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
+#include "tempo_admission/tempo/redactor.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo::secret_test {
@@ -182,6 +183,22 @@ TEST(WithoutCredentials, LeavesEverythingElse) {
         "password:${PASSWORD}", "the key 'token:'", "tenant '01JFQ3V5Z8K2M4N6P7R9S1T3V5'",
         "secret.yaml:12:3", "Bearer ${TOKEN}"})
     EXPECT_EQ(without_credentials(text), text);
+}
+
+// There are more distinct texts than a Redactor keeps, and most of them recur.
+TEST(Redactor, HasTheEffectOfRedact) {
+  const std::vector<std::string> starts = {"", "not ", "Bearer ", std::string(5000, ' ')};
+  std::mt19937 random(1);
+  Redactor redactor;
+  for (int draw = 0; draw < 1000; ++draw) {
+    std::string text = starts[random() % starts.size()];
+    text += random() % 2 == 0 ? token("glc") : "word";
+    text += std::to_string(random() % 20);
+    std::string expected = text;
+    redact(expected);
+    redactor.redact(text);
+    ASSERT_EQ(text, expected);
+  }
 }
 
 }  // namespace
