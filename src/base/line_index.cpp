@@ -125,7 +125,9 @@ Position LineIndex::end_of_line(std::uint32_t number) const {
 }
 
 std::string_view take_line(std::string_view& text) {
-  const auto end = std::min(text.find_first_of("\r\n"), text.size());
+  // find_first_of() would call memchr() for each byte.
+  std::size_t end = 0;
+  while (end < text.size() && text[end] != '\n' && text[end] != '\r') ++end;
   const auto line = text.substr(0, end);
   const bool two = text.substr(end).starts_with("\r\n");
   text.remove_prefix(std::min(end + (two ? 2 : 1), text.size()));

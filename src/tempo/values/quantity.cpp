@@ -103,7 +103,8 @@ std::string_view duration_unit(std::string_view unit) {
 bool is_plain_value(std::string_view text) {
   constexpr std::size_t longest = 24;
   if (text.empty() || text.size() > longest) return text.empty();
-  if (text == "null" || text == "~" || meant_integer(text) || meant_bool(text)) return true;
+  if (text.front() == '$') return false;  // Thousands of variables need not be parsed five ways.
+  if (is_one_of(text, {"null", "~"}) || meant_integer(text) || meant_bool(text)) return true;
   if (parse_go_duration(text) || parse_prometheus_duration(text)) return true;
   const auto quantity = read_quantity(text);
   return quantity && (quantity->unit.empty() || integer_of(*quantity) ||
