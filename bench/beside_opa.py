@@ -42,9 +42,9 @@ def service(**metadata: dict[str, str]) -> Review:
     return review
 
 
-def edit(tenants: int, rate: int = 15_000_000, filter_regex: str = "") -> Review:
+def edit(tenants: int, rate: int = 15_000_000, filter_regex: str = "", entry: str = workload.USUAL_TENANT) -> Review:
     last_filter = workload.FILTER.format(filter_regex) if filter_regex else ""
-    review: Review = workload.update_review(workload.overrides(tenants, workload.USUAL_TENANT) + last_filter)
+    review: Review = workload.update_review(workload.overrides(tenants, entry) + last_filter)
     data = review["request"]["object"]["data"]
     data["overrides.yaml"] = data["overrides.yaml"].replace("15000000", str(rate), 1)
     return review
@@ -127,10 +127,12 @@ def main(build: str, opa_program: str) -> None:
             require_same_verdicts(ours, opa)
             writes = {
                 "a Service": service(),
+                "the only tenant": edit(1),
                 "1 of 20 tenants": edit(20),
                 "1 of 1,000 tenants": edit(1000),
                 "1 of 1,000 tenants, with a $": edit(1000, filter_regex="/health$"),
                 "1 of 1,000 tenants, with a variable": edit(1000, filter_regex="${HEALTH_ROUTE}"),
+                "1 of 1,000 tenants, each with a variable": edit(1000, entry=workload.TENANT_WITH_VARIABLE),
             }
             for title, review in writes.items():
                 print_comparison(title, review, ours, opa, Path(directory))

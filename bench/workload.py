@@ -2,7 +2,7 @@
 """What is measured, as files: bench/workload.py DIRECTORY
 
 Two AdmissionReviews as an API server sent them (bench/reviews), one of a ConfigMap of 1,000 tenants (150 KB), one
-of an update to it, two more of such an update with a filter in one tenant, and overrides files of 1 to 10,000 tenants (1 MiB).
+of an update to it, more such updates with a filter or with variables, and overrides files of 1 to 10,000 tenants (1 MiB).
 """
 import base64
 import json
@@ -14,8 +14,6 @@ RECORDED = pathlib.Path(__file__).parent / "reviews"
 SERVICES = ("gossip-ring", "distributor")
 CONFIG_MAP = "configmap-1000-tenants"
 UPDATE = "update-1000-tenants"
-# Each of these reviews edits one tenant. The value is the regular expression of a filter in the last tenant.
-EDITS = {"edit-1000-tenants": "/health", "edit-with-dollar-sign": "/health$"}
 TENANTS = (1, 20, 100, 1000, 5000, 10_000)  # 20 are 2 KiB, 10,000 are 1 MiB
 
 SMALL_TENANT = """\
@@ -28,6 +26,7 @@ USUAL_TENANT = SMALL_TENANT + """\
     compaction:
       block_retention: 336h
 """
+TENANT_WITH_VARIABLE = USUAL_TENANT.replace("336h", "${{RETENTION}}")
 
 
 FILTER = """\
@@ -42,6 +41,14 @@ FILTER = """\
               - key: span.http.route
                 value: {}
 """
+
+# Each of these reviews edits one of 1,000 tenants. The values are the entry of each tenant, and the end of the last one.
+EDITS = {
+    "edit-1000-tenants": (USUAL_TENANT, FILTER.format("/health")),
+    "edit-with-dollar-sign": (USUAL_TENANT, FILTER.format("/health$")),
+    "edit-with-variable": (USUAL_TENANT, FILTER.format("${HEALTH_ROUTE}")),
+    "edit-with-variable-in-each-tenant": (TENANT_WITH_VARIABLE, ""),
+}
 
 
 def overrides(tenants, block):
@@ -100,8 +107,8 @@ def write(directory):
     (directory / f"{CONFIG_MAP}.json").write_text(json.dumps(review, separators=(",", ":")))
     update = update_review(overrides(1000, USUAL_TENANT))
     (directory / f"{UPDATE}.json").write_text(json.dumps(update, separators=(",", ":")))
-    for name, expression in EDITS.items():
-        edit = update_review(overrides(1000, USUAL_TENANT) + FILTER.format(expression))
+    for name, (block, ending) in EDITS.items():
+        edit = update_review(overrides(1000, block) + ending)
         (directory / f"{name}.json").write_text(json.dumps(edit, separators=(",", ":")))
     (directory / f"{CONFIG_MAP}.yaml").write_text(overrides(1000, USUAL_TENANT))
     for tenants in TENANTS:

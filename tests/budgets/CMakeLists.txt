@@ -7,7 +7,7 @@ if(NOT CMAKE_BUILD_TYPE STREQUAL "Release" OR NOT CMAKE_CXX_COMPILER_ID STREQUAL
 endif()
 
 foreach(review gossip-ring distributor configmap-1000-tenants update-1000-tenants edit-1000-tenants
-               edit-with-dollar-sign)
+               edit-with-dollar-sign edit-with-variable edit-with-variable-in-each-tenant)
   add_test(NAME budgets.${review}
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_counted_compiler.sh $<TARGET_FILE:pure_path>
                    ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/instruction_budget.py

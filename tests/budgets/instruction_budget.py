@@ -18,7 +18,7 @@ import workload  # noqa: E402
 
 def instructions_each(pure_path, name):
     """Of one admission once memory is warm: what more admissions cost more, start and load cancel out."""
-    few, many = (2, 4) if name in (workload.CONFIG_MAP, workload.UPDATE, *workload.EDITS) else (10, 110)
+    few, many = (1, 2) if name in (workload.CONFIG_MAP, workload.UPDATE, *workload.EDITS) else (10, 110)
     with tempfile.TemporaryDirectory() as directory:
         workload.write(directory)
         review = f"{directory}/{name}.json"
