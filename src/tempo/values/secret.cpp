@@ -262,6 +262,20 @@ std::optional<std::size_t> find_certain_word(std::string_view text) {
   return find_word(text, has_known_prefix);
 }
 
+// Finds a token that is a key in a path, as in "tenant.glc_...". Later keys do not add to its
+// length, but the prefix itself may end with a dot.
+std::optional<std::size_t> find_token_in_path(std::string_view text) {
+  constexpr std::size_t longest_prefix_with_dot = 4;
+  for (auto dot = text.find('.'); dot != text.npos; dot = text.find('.', dot + 1)) {
+    auto rest = text.substr(dot + 1);
+    if (rest.size() < shortest_with_prefix) break;
+    if (!starts_of_prefixes.contains(rest.front())) continue;
+    rest = rest.substr(0, rest.find('.', longest_prefix_with_dot));
+    if (has_known_prefix(take_word(rest))) return dot + 1;
+  }
+  return std::nullopt;
+}
+
 bool is_in_name(char c) {
   return is_letter_or_digit(c) || c == '_' || c == '-';
 }
@@ -318,7 +332,7 @@ std::string_view without_last_index(std::string_view path) {
 bool is_harmless_name(std::string_view text) {
   const auto name = without_last_index(text);
   return std::ranges::none_of(name, [](char c) { return is_separator(c); }) &&
-         !has_known_prefix(name);
+         !has_known_prefix(name) && !find_token_in_path(name);
 }
 
 // Where the user or the host of a URL starts; npos if the word is not a URL. Tools that fetch files
@@ -398,8 +412,9 @@ bool is_credential_header(std::string_view name) {
 std::string without_credentials(std::string_view text) {
   if (is_harmless_name(text)) return std::string(text);
   using Search = std::optional<std::size_t> (*)(std::string_view text);
-  constexpr std::array<Search, 4> searches = {find_private_key, find_url_password,
-                                              find_certain_word, find_value_in_key};
+  constexpr std::array<Search, 5> searches = {find_private_key, find_url_password,
+                                              find_certain_word, find_token_in_path,
+                                              find_value_in_key};
   constexpr auto none = std::string_view::npos;
   std::array<std::size_t, searches.size()> next{};  // what each finds first behind `done`
   std::size_t done = 0;

@@ -163,6 +163,17 @@ TEST(WithoutCredentials, RedactsAKeyAtTheEndOfAPath) {
             "Bearer <redacted>.Bearer <redacted>");
 }
 
+TEST(WithoutCredentials, RedactsATokenAtAnyDepthOfAPath) {
+  for (const std::string prefix : {"glc_", "ghp_", "glpat-", "AKIA", "eyJ", "hvs.", "SG."})
+    for (const std::string parents : {"a.", "a.ingestion.", "a.b[0].", "in a.g.S."})
+      for (const std::string children : {"", ".rate_limit_bytes", "[1]"}) {
+        const std::string key = prefix + "AbCdEfGh1234567890abcdef";
+        EXPECT_EQ(without_credentials(parents + key + children), parents + "<redacted>") << key;
+      }
+  const std::string short_key = "overrides.ASIA.ingestion.rate_limit_bytes";
+  EXPECT_EQ(without_credentials(short_key), short_key);
+}
+
 TEST(MayRepeat, IsFalseForWhatLooksLikeACredentialAndForWhatIsOne) {
   EXPECT_TRUE(may_repeat("team-a"));
   EXPECT_FALSE(may_repeat("password:hunter2"));
