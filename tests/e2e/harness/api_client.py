@@ -4,6 +4,7 @@ import http.client
 import json
 import ssl
 import threading
+import time
 from dataclasses import dataclass, field
 from urllib.parse import urlencode
 
@@ -23,6 +24,7 @@ RESOURCES = {
         ("/apis/admissionregistration.k8s.io/v1", "validatingwebhookconfigurations"),
 }
 CLUSTER_SCOPED = {"Namespace", "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"}
+MAX_IDLE_SECONDS = 30  # The API server closes a connection that has been idle for 90 seconds.
 
 
 @dataclass
@@ -59,14 +61,15 @@ class ApiClient:
         if body is not None:
             payload = body if isinstance(body, (str, bytes)) else json.dumps(body)
             headers["Content-Type"] = content_type
-        connection = http.client.HTTPSConnection(*self._address, context=self._tls, timeout=timeout)
+        connection = self._connection(timeout)
         try:
             connection.request(method, path, payload, headers)
             response = connection.getresponse()
             text = response.read().decode()
             warnings = [_warning_text(w) for w in response.headers.get_all("Warning") or []]
-        finally:
+        except BaseException:
             connection.close()
+            raise
         try:
             parsed = json.loads(text)
         except ValueError:
@@ -101,6 +104,14 @@ class ApiClient:
 
     def delete_collection(self, kind, namespace, selector="", user=None):
         return self.request("DELETE", _path(kind, namespace, query={"labelSelector": selector}), user=user)
+
+    def _connection(self, timeout):
+        """Returns this thread's connection, because a TLS handshake costs more than most requests. A closed one opens again."""
+        local, now = self._local, time.monotonic()
+        if not hasattr(local, "connection") or local.connection.timeout != timeout or now - local.used_at > MAX_IDLE_SECONDS:
+            local.connection = http.client.HTTPSConnection(*self._address, context=self._tls, timeout=timeout)
+        local.used_at = now
+        return local.connection
 
 
 def _path(kind, namespace=None, name=None, subresource=None, query=None):

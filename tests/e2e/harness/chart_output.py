@@ -4,7 +4,7 @@ import base64
 import json
 import subprocess
 
-import yaml
+from support import fast_yaml
 
 from harness.release import CHART
 from harness.tools import binary, tool
@@ -27,7 +27,7 @@ def rendered(*arguments, **names):
     """{(kind, name): object}."""
     done = template(*arguments, **names)
     assert done.returncode == 0, done.stderr
-    return {(o["kind"], o["metadata"]["name"]): o for o in yaml.safe_load_all(done.stdout) if o}
+    return {(o["kind"], o["metadata"]["name"]): o for o in fast_yaml.load_all(done.stdout) if o}
 
 
 def refusal(*arguments):
@@ -48,7 +48,7 @@ def webhooks(objects, name=NAME):
 
 def printed(*arguments):
     done = subprocess.run([binary(), "policy", "webhooks", *map(str, arguments)], check=True, text=True, capture_output=True)
-    return [configuration["webhooks"] for configuration in yaml.safe_load_all(done.stdout)]
+    return [configuration["webhooks"] for configuration in fast_yaml.load_all(done.stdout)]
 
 
 def sending_no_releases(lists):

@@ -22,6 +22,11 @@ AUDIT_POLICY = {
         {"level": "None"},
     ],
 }
+# The tests often poll /metrics. These histograms would grow to megabytes, and nothing reads them.
+UNUSED_METRICS = [
+    "apiserver_request_duration_seconds", "apiserver_request_sli_duration_seconds", "apiserver_request_body_size_bytes",
+    "apiserver_response_sizes", "apiserver_watch_cache_read_wait_seconds", "apiserver_watch_events_sizes", "etcd_request_duration_seconds",
+    "rest_client_request_duration_seconds", "rest_client_request_size_bytes", "rest_client_response_size_bytes"]
 
 
 class ControlPlane:
@@ -59,7 +64,10 @@ class ControlPlane:
         return self._command([tool("kubectl"), *arguments], check, stdin)
 
     def helm(self, *arguments, check=True, program="helm"):
-        return self._command([tool(program), *arguments], check)
+        # For each object, Helm would parse megabytes of OpenAPI, only to learn that it can leave the validation to this API server.
+        # test_helm_validation.py shows that the flag changes no answer. The manual's commands run without it.
+        flags = ["--disable-openapi-validation"] if arguments[0] in ("install", "upgrade") else []
+        return self._command([tool(program), *arguments, *flags], check)
 
     def create_namespace(self, prefix, labels=None):
         name = unique(prefix)
@@ -115,7 +123,7 @@ class ControlPlane:
             "--disable-admission-plugins=ServiceAccount", "--enable-priority-and-fairness=false",
             f"--admission-control-config-file={self.folder / 'admission.yaml'}",
             f"--audit-policy-file={self.folder / 'audit-policy.yaml'}", f"--audit-log-path={self.audit_log}",
-            "--allow-privileged=true", "--v=1"]
+            f"--disabled-metrics={','.join(UNUSED_METRICS)}", "--allow-privileged=true", "--v=1"]
 
     def _write_files(self, port):
         (self.folder / "tokens.csv").write_text(f"{self._token},admin,1,system:masters\n")

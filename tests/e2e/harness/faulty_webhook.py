@@ -46,6 +46,7 @@ class FaultyWebhook:
 
         class Handler(http.server.BaseHTTPRequestHandler):
             protocol_version = "HTTP/1.1"
+            disable_nagle_algorithm = True  # Otherwise each body waits 40 ms for the acknowledgement of its headers.
 
             def do_POST(self):
                 body = self.rfile.read(int(self.headers["Content-Length"]))
