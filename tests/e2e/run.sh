@@ -15,18 +15,35 @@ mkdir -p ../../build/e2e
 rm -f ../../build/e2e/*-results.xml
 # Debian's Python: it is the one that python3-pytest belongs to.
 readonly pytest=(/usr/bin/python3 -m pytest) results=../../build/e2e
+# Helm, kubectl and the API server would otherwise spend much of their time on collecting garbage.
+export GOGC=400
 if (($# > 0)); then exec "${pytest[@]}" --junitxml=$results/e2e-results.xml "$@"; fi
 
-# One run of pytest keeps less than one core busy. These take about half of the time, and run beside the others, with an API server
-# of their own.
-readonly half=(test_dashboard.py test_prometheus.py test_failures.py
-    test_derived_webhooks.py test_provision_*.py test_reach.py test_team_*.py)
-"${pytest[@]}" --junitxml=$results/beside-results.xml "${half[@]}" >$results/beside.log 2>&1 &
-readonly beside=$!
-trap 'kill "$beside" 2>/dev/null || true; wait' EXIT
+# One run of pytest keeps less than one core busy, so four run side by side, each with an API server of its own. The last has the files
+# that no pattern names. The parts are fixed, so that a test always follows the same tests. Keep their times about equal.
+readonly parts=('test_provision_*.py' 'test_[a-c]*.py' 'test_[d-mw]*.py')
+runs=() ignored=()
+
+# start NAME ARGUMENT...
+start() {
+    "${pytest[@]}" --junitxml="$results/$1-results.xml" "${@:2}" >"$results/$1.log" 2>&1 &
+    runs+=("$!")
+}
+
+trap 'kill "${runs[@]}" 2>/dev/null || true; wait' EXIT
+for part in "${parts[@]}"; do
+    # shellcheck disable=SC2206 # The patterns are expanded here.
+    files=($part)
+    start "part-${#runs[@]}" "${files[@]}"
+    ignored+=("${files[@]/#/--ignore=}")
+done
+start "part-${#runs[@]}" "${ignored[@]}"
+echo "e2e: ${#runs[@]} parts are running; their output is in build/e2e/part-*.log, and follows here"
+
 status=0
-"${pytest[@]}" --junitxml=$results/e2e-results.xml "${half[@]/#/--ignore=}" || status=$?
-wait "$beside" || status=$?
+for part in "${!runs[@]}"; do
+    wait "${runs[part]}" || status=$?
+    cat "$results/part-$part.log"
+done
 trap - EXIT
-cat $results/beside.log
 exit "$status"
