@@ -2,7 +2,6 @@
 
 import concurrent.futures
 import json
-import os
 import socket
 import subprocess
 
@@ -16,9 +15,10 @@ from harness.random_writes import RandomWrites
 from harness.reach import EVERYTHING, KINDS, Reach, judged
 from harness.release import Release
 from harness.tools import binary
+from support.draws import draws
 
 CLOSED = ("--set", "mode=enforce,failurePolicy=Fail,policyCheck.enabled=false")
-INSTALLED_SEEDS = range(20)
+INSTALLED_SEEDS = range(draws(8, 20))
 WRITERS, WRITES = 4, 80
 
 
@@ -39,7 +39,7 @@ def by_name(lists):
     return [sorted(each, key=lambda webhook: webhook["name"]) for each in lists]
 
 
-@pytest.mark.parametrize("seed", range(int(os.environ.get("DRAWN_POLICIES", "80"))))
+@pytest.mark.parametrize("seed", range(draws(20, 80)))
 def test_the_chart_and_the_program_derive_the_same_webhooks(tmp_path, seed):
     policy, file = drawn_policy(seed), tmp_path / "policy.yaml"
     if seed % 2:
@@ -75,7 +75,7 @@ def test_the_chart_and_the_program_send_releases_only_where_files_are_enforced(t
     assert ("releases.tempo-admission.io" in [webhook["name"] for webhook in of_chart[1]]) == sends
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", range(draws(2, 6)))
 def test_mode_and_failure_policy_change_no_name(seed):
     def names(modes):
         objects = rendered(*GIVEN, *as_values(drawn_policy(seed)), "--set", modes)
@@ -158,7 +158,7 @@ def test_an_outage_refuses_only_what_an_enforcing_rule_selects(sent, tmp_path, s
 
 
 def test_the_drawn_policies_differ_in_what_an_outage_refuses(sent):
-    assert len({frozenset(sent[f"drawn-{seed}-closed", "validate"]) for seed in INSTALLED_SEEDS}) > 10
+    assert len({frozenset(sent[f"drawn-{seed}-closed", "validate"]) for seed in INSTALLED_SEEDS}) > len(INSTALLED_SEEDS) / 2
 
 
 OVERLAPPING = {

@@ -10,9 +10,10 @@ from harness.processes import wait_until
 from harness.random_writes import RandomWrites
 from harness.reach import EVERYTHING, KINDS, OWN_NAMESPACE, Reach, judged, webhooks_for
 from harness.tools import binary
+from support.draws import draws
 
 WRITERS = 6
-WRITES = 500  # of each writer
+WRITES = draws(250, 500)  # of each writer
 HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nmode: enforce\n"
 LEADER = "!('control-plane.alpha.kubernetes.io/leader' in object.metadata.?annotations.orValue({}))"
 TEMPO = "  selector: {matchLabels: {app.kubernetes.io/name: tempo}}\n"

@@ -7,6 +7,7 @@ import re
 import pytest
 import yaml
 from harness.provisioning import NAME, Tenants, policy_with_removal
+from support.draws import draws
 
 COMMON = {"ingestion": {"rate_limit_bytes": 10**7, "burst_size_bytes": 10**7}}
 TYPO = {"limits": {"compaction": {"block_retension": "1h"}}}
@@ -32,7 +33,7 @@ def edited(entries, operation, draw):
     return entries
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", range(draws(1, 3)))
 def test_a_refused_command_issues_nothing_and_revokes_only_what_it_ends(teams, seed):
     draw, accepted = random.Random(seed), teams.values["tenantsByName"]
     first, refused = accepted, []
@@ -66,7 +67,7 @@ def rotate(teams, generation, until):
     return advised and int(advised[1])
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", range(draws(1, 2)))
 def test_a_command_that_should_end_a_password_ends_it_or_says_how_to(cluster, folder, seed):
     draw, teams = random.Random(seed), Tenants(cluster, folder, tenantsByName={"a": {}})
     teams.upgrade()

@@ -1,4 +1,4 @@
-"""How many inputs a property draws: a part in `make test`, and all of them with DRAWS=all, which runs every night."""
+"""How many inputs a property draws: a part in the gate, and all of them with DRAWS=all, which runs every night."""
 
 import os
 import random

@@ -6,6 +6,7 @@ from collections import Counter
 
 import pytest
 import yaml
+from support.draws import draws, sample_of
 from support.program import ROOT, run
 
 FIXABLE = "fixable with --fix"
@@ -51,7 +52,7 @@ def test_the_label_holds_for_the_examples_of_all_findings(tmp_path):
     path = tmp_path / "example.yaml"
     labelled = 0
     for page in sorted((ROOT / "docs/findings").glob("*.md")):
-        for text, flags in bad_examples(page):
+        for text, flags in sample_of(list(bad_examples(page))):
             path.write_text(text)
             before = run("check", "--fail-on=warning", *flags, path)
             fixable = findings_in(before, FIXABLE)
@@ -62,7 +63,7 @@ def test_the_label_holds_for_the_examples_of_all_findings(tmp_path):
             assert findings_in(after) & fixable <= findings_in(before) - fixable, (text, flags)
             assert not findings_in(after, FIXABLE), (text, flags)
             assert not [line for line in fixable_lines(before, text) if f"# {line}\n" in path.read_text()], (text, flags)
-    assert labelled >= 50
+    assert labelled >= draws(12, 50)
 
 
 @pytest.mark.parametrize(("text", "labels"), [
