@@ -46,6 +46,10 @@ class Run(InFolder):
         self.assertEqual((1, {"test": "FAILED"}), result)
         self.assertRaises(ProcessLookupError, os.kill, int((self.folder / "pid").read_text()), 0)
 
+    def test_the_gate_fails_if_the_second_group_is_killed(self):
+        kill_grandparent = "read -r _ _ _ group _ </proc/$PPID/stat; kill -KILL $group"
+        self.assertEqual((1, dict.fromkeys(["test", "package", "e2e"], "passed")), self.ci(fresh_debian=kill_grandparent))
+
     def test_ctrl_c_ends_both_groups(self):
         self.ci("lint", make='[ "$1" = lint ] || { echo $$ >main; exec sleep 600; }', fresh_debian="echo $$ >side; exec sleep 600")
         gate, pid_files = self.start("bash", ".ci/run"), [self.folder / "main", self.folder / "side"]
