@@ -12,7 +12,7 @@ cd "$(dirname "$0")"
 ../../scripts/setup.sh e2e
 ./tools.sh
 mkdir -p ../../build/e2e
-rm -f ../../build/e2e/*-results.xml
+rm -f ../../build/e2e/{*-results.xml,part-*.log}
 # Debian's Python: it is the one that python3-pytest belongs to.
 readonly pytest=(/usr/bin/python3 -m pytest) results=../../build/e2e
 # Helm, kubectl and the API server would otherwise spend much of their time on collecting garbage.
@@ -30,7 +30,15 @@ start() {
     runs+=("$!")
 }
 
-trap 'kill "${runs[@]}" 2>/dev/null || true; wait' EXIT
+# The failures of all parts come last, because often only the end of a long output is kept.
+finish() {
+    kill "${runs[@]}" 2>/dev/null || true
+    wait
+    cat "$results"/part-*.log
+    grep -hE '^(FAILED|ERROR) ' "$results"/part-*.log || true
+}
+
+trap finish EXIT
 for part in "${parts[@]}"; do
     # shellcheck disable=SC2206 # The patterns are expanded here.
     files=($part)
@@ -41,9 +49,6 @@ start "part-${#runs[@]}" "${ignored[@]}"
 echo "e2e: ${#runs[@]} parts are running; their output is in build/e2e/part-*.log, and follows here"
 
 status=0
-for part in "${!runs[@]}"; do
-    wait "${runs[part]}" || status=$?
-    cat "$results/part-$part.log"
-done
-trap - EXIT
+for run in "${runs[@]}"; do wait "$run" || status=$?; done
+runs=()
 exit "$status"
