@@ -55,8 +55,9 @@ files() {
     git ls-files --cached --others --exclude-standard -- "$@" | while read -r file; do [[ ! -f $file ]] || echo "$file"; done
 }
 
-# Leaves out the files that have not changed since the last release, which has passed `--full`. That is the last commit that gave the
-# changelog a version. The first commit of a shallow clone only seems to do so. Nothing is left out if the checks have changed since.
+# Filters a list of files down to those that have changed since the last release, because that release has passed `--full`. The release
+# is the last commit that changed a version's heading in the changelog. A commit without a parent does not count, because in a shallow
+# clone it seems to add every heading. All files are kept if there is no release, or if the checks have changed since.
 unreleased() {
     local release
     release=$(git log -1 --min-parents=1 --format=%H -G'^## \[[0-9]' -- CHANGELOG.md 2>/dev/null) || true

@@ -10,7 +10,7 @@
 
 namespace tempo_admission::tempo {
 
-// Keeps copies of the texts, with their credentials, so it must not outlive the findings.
+// Keeps unredacted copies of recent texts in memory, so use one only for a single file or review.
 class Redactor {
  public:
   // Has the effect of tempo::redact(), but does not search a recent sentence again.
