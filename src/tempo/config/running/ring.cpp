@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -121,7 +121,8 @@ Message wrong_block_builder_count_message(std::int64_t live_stores, std::int64_t
   if (builders < needed)
     return {.message = counts + ": some traces are never stored",
             .hint = "set the block-builder's replicas to " + std::to_string(needed),
-            .detail = Detail::advises_replicas};
+            .detail = Detail::advises_replicas,
+            .impact = Impact::outage};
   return {
       .message =
           counts +
@@ -132,6 +133,27 @@ Message wrong_block_builder_count_message(std::int64_t live_stores, std::int64_t
       .detail = Detail::advises_replicas};
 }
 
+// Returns whether something other than `partitions_per_instance` in the file may decide which
+// partitions a block-builder reads.
+bool may_assign_partitions_otherwise(const ConfigReading& reading) {
+  const auto assigned = reading.node("block_builder.assigned_partitions");
+  return (assigned && (assigned.size() > 0 || has_env_syntax(assigned))) ||
+         may_have_flag("block-builder.partitions-per-instance", reading) ||
+         may_have_flag("block-builder.assigned-partitions", reading);
+}
+
+// Returns the replicas of the largest workload with this target. Returns nullopt if there is none,
+// or if the replicas of one are unknown.
+std::optional<std::int64_t> max_replicas_of(std::string_view target, const ConfigReading& reading) {
+  std::optional<std::int64_t> max_replicas;
+  for (const TempoContainer& container : reading.settings().containers) {
+    if (target_of(container, reading) != target) continue;
+    if (!container.replicas) return std::nullopt;
+    max_replicas = std::max(max_replicas, container.replicas);
+  }
+  return max_replicas;
+}
+
 // Source: Validate in modules/blockbuilder/config.go, since Tempo 2.10.
 void check_builder_has_partitions(const StartReport& report) {
   constexpr std::string_view per_instance_path = "block_builder.partitions_per_instance";
@@ -139,12 +161,9 @@ void check_builder_has_partitions(const StartReport& report) {
   const auto is_builder = [&](const TempoContainer& container) {
     return target_of(container, reading) == "block-builder" && !container.is_scaled_to_zero();
   };
-  const auto assigned = reading.node("block_builder.assigned_partitions");
   if (reading.version() < Version::v2_10 || reading.number(per_instance_path).value_or(1) > 0 ||
-      (assigned && (assigned.size() > 0 || has_env_syntax(assigned))) ||
       std::ranges::none_of(reading.settings().containers, is_builder) ||
-      may_have_flag("block-builder.partitions-per-instance", reading) ||
-      may_have_flag("block-builder.assigned-partitions", reading))
+      may_assign_partitions_otherwise(reading))
     return;
   report_at_field(
       code::config_kafka_partitions, per_instance_path,
@@ -166,11 +185,7 @@ void check_partitions(const StartReport& report) {
       "ingest.kafka.auto_create_topic_default_partitions";
   constexpr std::string_view per_instance_path = "block_builder.partitions_per_instance";
   const auto& reading = report.reading();
-  std::map<std::string_view, std::int64_t> replicas_by_target;
-  for (const TempoContainer& container : reading.settings().containers)
-    replicas_by_target[target_of(container, reading)] =
-        std::max(replicas_by_target[target_of(container, reading)], container.replicas.value_or(0));
-  const auto live_stores = replicas_by_target["live-store"];
+  const auto live_stores = max_replicas_of("live-store", reading).value_or(0);
   const auto partitions = reading.number(topic_partitions_path).value_or(0);
   const auto live_store_count = std::to_string(live_stores);
   if (partitions > 0 && partitions < live_stores &&
@@ -185,15 +200,12 @@ void check_partitions(const StartReport& report) {
                     report);
   const auto partitions_per_builder =
       std::min(reading.number(per_instance_path).value_or(0), live_stores);
-  const auto assigned = reading.node("block_builder.assigned_partitions");
-  const auto builders = replicas_by_target["block-builder"];
-  if (partitions_per_builder <= 0 || builders == 0 || (assigned && assigned.size() > 0) ||
-      may_have_flag("block-builder.partitions-per-instance", reading))
-    return;
+  const auto builders = max_replicas_of("block-builder", reading);
+  if (partitions_per_builder <= 0 || !builders || may_assign_partitions_otherwise(reading)) return;
   if (const auto needed = (live_stores + partitions_per_builder - 1) / partitions_per_builder;
-      builders != needed)
+      *builders != needed)
     report_at_field(code::config_kafka_partitions, per_instance_path,
-                    wrong_block_builder_count_message(live_stores, needed, builders), report);
+                    wrong_block_builder_count_message(live_stores, needed, *builders), report);
 }
 
 }  // namespace
