@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "policy/judge/rules_for_both/half_upgrade.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -113,6 +114,7 @@ void forget_original(const Model& model, std::string_view original, const Review
   const auto forget = [&](Finding& finding) {
     const bool is_safe_to_show =
         is_about_loss(finding.what) || finding.what.detail == Detail::loses_processors ||
+        is_about_tenants_of_upgrade(finding) ||
         (finding.evidence.has(Evidence::fetched_file) && finding.evidence.has(Evidence::advice));
     if (!is_safe_to_show && !own.contains(identity_in_text(finding)))
       say_only_the_code(model, original, finding);

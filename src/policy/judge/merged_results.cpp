@@ -59,6 +59,7 @@ ReviewResult merge_results(CheckedPair pair) {
     if (merged.tempo_accepts == true) blame_policy_for_spent_budget(of_rule.weighed);
     append_rule_result(std::move(of_rule), merged);
   }
+  add_finding(pair.checked.review(), check_tenants_of_upgrade(pair.checked), merged);
   add_finding(pair.checked.review(), check_stranded_tenants(pair.checked, merged), merged);
   return merged;
 }

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "policy/answer/hidden_values.hpp"
 #include "policy/judge/config_map.hpp"
@@ -13,6 +14,7 @@
 #include "policy/judge/files/readings.hpp"
 #include "policy/judge/merged_results.hpp"
 #include "policy/judge/review.hpp"
+#include "policy/judge/rules_for_both/half_upgrade.hpp"
 #include "policy/judge/rules_for_both/neighbour_warnings.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -66,6 +68,8 @@ ReviewResult check_preflight_copy(const Review& review, TextEffort& effort) {
     auto update = for_original(review, kube::Operation::update);
     update.old_object = original.object();
     ReviewResult result = check_as_original(review, update, effort);
+    // The upgrade may convert the tenants too, but a copy is checked before they are stored.
+    std::erase_if(result.findings, is_about_tenants_of_upgrade);
     forget_original(review.model, update.name, check_as_original(review, creation, effort), result);
     return result;
   }
@@ -95,7 +99,9 @@ std::optional<ReviewResult> check_planned_write(const Policy& policy, const Ques
                     result);
   }
   const std::uint64_t steps_left = std::min(effort.for_new.left(), effort.for_stored.left());
-  budget.spend(budget.left() - steps_left + effort.spent_on_neighbours, "checking a release");
+  budget.spend(
+      budget.left() - steps_left + effort.spent_on_neighbours + (is_complete ? 0 : 1 + steps_left),
+      "checking a release");
   if (!is_complete) return std::nullopt;
   if (request.is_core("Secret")) forget_secret(result);
   replace_advice_to_scan(result);

@@ -11,12 +11,14 @@
 #include "policy/judge/files/config_map_text.hpp"
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/files/readings.hpp"
 #include "policy/judge/files/tempo_file.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -63,10 +65,15 @@ bool is_created_before_neighbour(const Review& review) {
          review.neighbour->stored.is_absent();
 }
 
+// The stored tempo.yaml of Tempo 2 counts, because an upgrade writes the overrides first. If the
+// new tempo.yaml lacks the setting, check_tenants_of_upgrade() refuses it.
 bool is_legacy_enabled_by_stored_config(const ConfigMapUnderRule& config_map) {
   const TempoFile config = config_map.files.in_neighbour(TextFormat::config);
-  if (config.text == nullptr || !mentions_enable_legacy_overrides(config.text->text()))
-    return false;
+  if (config.text == nullptr) return false;
+  if (config.version->from == VersionSource::label &&
+      config.version->version < tempo::Version::v3_0)
+    return true;
+  if (!mentions_enable_legacy_overrides(config.text->text())) return false;
   const auto& parsed_config =
       config.readings->config_contents(*config.text, config_map.new_version);
   return parsed_config.effective().allows_flat_tenants();
@@ -140,13 +147,15 @@ std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
   }
   // The setting may have been missed because the ConfigMap with tempo.yaml could not be read.
   if (review.neighbour != nullptr) flag_unreadable_config_map_for_report(*review.neighbour);
-  // The hint is needed even if tempo.yaml was read. Helm writes the overrides file first, so an
-  // upgrade that turns on enable_legacy_overrides is checked against the old tempo.yaml.
+  // The policy's setting removes this check for every Tempo, so it is the last resort.
+  const ReadConfig* config = config_map.files.in_neighbour(TextFormat::config).config();
   Diagnostic problem_with_hint = problem;
   problem_with_hint.hint.insert(
-      0,
-      "if Tempo runs with enable_legacy_overrides, set 'tempo.legacyOverrides' to "
-      "true in the webhook's policy; otherwise ");
+      0, config != nullptr && config_map.files.is_same_installation(*config)
+             ? "to keep this format, first store a tempo.yaml with "
+               "overrides.enable_legacy_overrides; otherwise "
+             : "if Tempo runs with enable_legacy_overrides, set 'tempo.legacyOverrides' to "
+               "true in the webhook's policy; otherwise ");
   return problem_with_hint;
 }
 

@@ -18,8 +18,8 @@ namespace tempo_admission::policy {
 [[nodiscard]] bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map);
 
 // Helps a user whose overrides are rejected for their legacy format, although Tempo may run with
-// `enable_legacy_overrides` unknown to the webhook. Returns a copy of `problem` whose hint says to
-// state that setting in the policy. If the format passes only because the request is a dry run, the
+// `enable_legacy_overrides` unknown to the webhook. Returns a copy of `problem` whose hint says
+// where to state that setting. If the format passes only because the request is a dry run, the
 // copy's message says so. Returns nullopt in all other cases.
 //
 // If the ConfigMap with tempo.yaml could not be read, this function also makes the webhook's

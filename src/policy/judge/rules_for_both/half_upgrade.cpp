@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <optional>
+#include <string>
 #include <utility>
 
 #include "policy/judge/checked_files.hpp"
+#include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/readings.hpp"
@@ -15,9 +17,11 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
@@ -57,6 +61,45 @@ std::optional<Finding> check_half_upgrade(const Review& review, const ReviewResu
                  .key = refusal->key,
                  .what = std::move(warning),
                  .evidence = {Evidence::advice}};
+}
+
+std::optional<Finding> check_tenants_of_upgrade(const CheckedFiles& checked) {
+  const Review& review = checked.review();
+  const ConfigMapUnderRule* config_map = checked.find_rule_evaluation(TextFormat::config);
+  if (review.neighbour == nullptr || config_map == nullptr ||
+      config_map->stored_version.version >= tempo::Version::v3_0 ||
+      config_map->new_version.version < tempo::Version::v3_0 ||
+      !config_map->new_version.other_versions.empty())
+    return std::nullopt;
+  const ReadConfig* config =
+      checked.get_from_reviewed_object(TextFormat::config, Side::written).config();
+  if (config == nullptr || !checked.files().is_same_installation(*config) ||
+      config->effective().value(tempo::overrides_path_field).text.empty())
+    return std::nullopt;
+  ChosenVersion version = config_map->new_version;
+  version.enables_legacy = config->effective().allows_flat_tenants();
+  TempoFile overrides = checked.files().in_neighbour(TextFormat::overrides);
+  overrides.version = &version;
+  if (!overrides.is_refused()) return std::nullopt;
+  const bool is_flat =
+      std::ranges::count(overrides.tenants().diagnostics, code::overrides_legacy_format.code,
+                         &Diagnostic::code) > 0;
+  Diagnostic problem = diagnostic(
+      code::manifest_would_not_start, Position(),
+      "Tempo 3 would not start with this file and the tenants in " +
+          in_quotes(review.neighbour->name) + (is_flat ? ", which have the legacy format" : ""),
+      std::string(is_flat ? "set overrides.enable_legacy_overrides to true, or " : "") +
+          "first store the tenants as tempo-admission check --upgrade 3.0 --fix writes them");
+  return Finding{.rule = config_map->rule.name,
+                 .mode = config_map->rule.mode,
+                 .key = config_map->rule.keys.front(),
+                 .what = std::move(problem),
+                 .evidence = {Evidence::neighbour}};
+}
+
+bool is_about_tenants_of_upgrade(const Finding& finding) {
+  return finding.what.code == code::manifest_would_not_start.code &&
+         finding.evidence.has(Evidence::neighbour);
 }
 
 std::optional<Finding> check_stranded_tenants(const CheckedFiles& checked,

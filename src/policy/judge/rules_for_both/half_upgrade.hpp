@@ -1,5 +1,5 @@
-// Warns about the inconsistent state that results if only one of the two ConfigMaps of an upgrade
-// to Tempo 3 is refused.
+// Reports the inconsistent states that result if only one of the two ConfigMaps of an upgrade to
+// Tempo 3 is stored.
 #pragma once
 
 #include <optional>
@@ -15,6 +15,13 @@ namespace tempo_admission::policy {
 // a restart, that compactor ignores the new file's retention and deletes traces older than 14 days.
 [[nodiscard]] std::optional<Finding> check_half_upgrade(const Review& review,
                                                         const ReviewResult& result);
+
+// Returns an error if the write upgrades tempo.yaml to Tempo 3, which would not load the stored
+// overrides file. No new pod could start, and a compactor of Tempo 2 would get the new file.
+[[nodiscard]] std::optional<Finding> check_tenants_of_upgrade(const CheckedFiles& checked);
+
+// Returns whether check_tenants_of_upgrade() has made the finding, which quotes no file.
+[[nodiscard]] bool is_about_tenants_of_upgrade(const Finding& finding);
 
 // Returns a warning if `result` refuses the tempo.yaml of an upgrade to Tempo 3, and the Tempo 2
 // that keeps running would not load the stored overrides file.
