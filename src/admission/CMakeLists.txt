@@ -9,6 +9,7 @@ add_room(admission
     mounted_files.cpp
     operator_resource.cpp
     parsing_cost.cpp
+    planned_workloads.cpp
     pod_template.cpp
     release_review.cpp
     rollout.cpp

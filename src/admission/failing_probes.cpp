@@ -33,6 +33,15 @@ bool replaces_healthy_pods(const kube::AdmissionRequest& request) {
 
 }  // namespace
 
+Diagnostic describe_failing_probe(const MountedFinding& finding) {
+  Diagnostic problem =
+      diagnostic(code::config_closed_port, Position(),
+                 "with " + finding.format_location() + ", " + std::string(finding.description),
+                 std::string(policy::advice_for(finding.detail)));
+  problem.severity = Severity::error;
+  return problem;
+}
+
 void refuse_failing_probes(Rollout& rollout, MountedFiles& files, const MountedVerdict& old_verdict,
                            MountedVerdict& new_verdict) {
   const auto finding = std::ranges::find_if(new_verdict.nonfatal_findings, is_failing_probe);
@@ -48,10 +57,7 @@ void refuse_failing_probes(Rollout& rollout, MountedFiles& files, const MountedV
       config_map_predates_pods(*config_map, rollout.request.old_object))
     return;
 
-  Diagnostic problem =
-      diagnostic(code::config_closed_port, Position(),
-                 "with " + finding->format_location() + ", " + std::string(finding->description),
-                 std::string(policy::advice_for(finding->detail)));
+  Diagnostic problem = describe_failing_probe(*finding);
   // A dry run only warns, and has stored nothing to roll back.
   if (!rollout.request.dry_run) {
     start_hint_with(problem, breaks_stored_workload
@@ -61,7 +67,6 @@ void refuse_failing_probes(Rollout& rollout, MountedFiles& files, const MountedV
     problem.hint += ", and upgrade again";
     end_hint_with(problem, "a workload that was applied before its ConfigMap passes on a retry");
   }
-  problem.severity = Severity::error;
   rollout.add(pod_template_field, std::move(problem), {policy::Evidence::workload});
   std::erase_if(new_verdict.nonfatal_findings, is_failing_probe);
 }

@@ -16,6 +16,7 @@
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/gzip.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
@@ -83,18 +84,32 @@ std::unique_ptr<HelmRelease> decode_helm_release(const kube::AdmissionRequest& r
   if (!text) return nullptr;
   kube::JsonReader reader;
   const kube::JsonValue json = reader.read({*text}).value_or(kube::JsonValue());
-  // These charts revoke tokens and repair the webhook, which nothing may hold up.
-  if (is_one_of(json["chart"]["metadata"]["name"].string_or_empty(),
-                {"tempo-tenants", "tempo-admission"}))
-    return nullptr;
+  if (!json.is(kube::JsonType::object)) return nullptr;
+  auto release = std::make_unique<HelmRelease>();
+  release->must_start = is_one_of(json["chart"]["metadata"]["name"].string_or_empty(),
+                                  {"tempo-tenants", "tempo-admission"});
+  if (release->must_start) return release;
   const auto manifest = manifest_as_json(json["manifest"].string_or_empty(), budget);
   if (!manifest) return nullptr;
-  auto release = std::make_unique<HelmRelease>();
   // Flux can store the Secret in another namespace than that of the release.
   add_objects(release->reader.read({*manifest}).value_or(kube::JsonValue()),
               json["namespace"].string().value_or(request.namespace_name), request.namespace_name,
               *release);
   return release;
+}
+
+kube::AdmissionRequest planned_request(const kube::AdmissionRequest& release,
+                                       const kube::Object& object, const kube::Object& stored) {
+  kube::AdmissionRequest request = release;
+  const bool is_core = object.json()["apiVersion"].string_or_empty() == "v1";
+  request.kind = {.group = is_core ? "" : policy::workload_group,
+                  .version = "v1",
+                  .kind = object.json()["kind"].string_or_empty()};
+  request.name = object.name();
+  request.operation = stored.present() ? kube::Operation::update : kube::Operation::create;
+  request.object = object;
+  request.old_object = stored;
+  return request;
 }
 
 }  // namespace tempo_admission::admission

@@ -22,12 +22,25 @@ struct HelmRelease {
   std::vector<kube::Object> config_maps = {};
   std::vector<kube::Object> secrets = {};
   std::vector<kube::Object> workloads = {};
+  // True for the charts that revoke tokens and repair the webhook, which nothing may hold up. Their
+  // objects are not decoded.
+  bool must_start = false;
   // The review adds the stored versions of the ConfigMaps.
   std::map<std::string, policy::FetchedObject, std::less<>> stored = {};
 };
 
-// Returns null if the release has an unknown format, is too large, or must never be refused.
+// Returns null if the release has an unknown format, or is too large.
 [[nodiscard]] std::unique_ptr<HelmRelease> decode_helm_release(
     const kube::AdmissionRequest& request, Effort& budget);
+
+// Returns the request with which Helm will write the object, as the user who stores the release.
+[[nodiscard]] kube::AdmissionRequest planned_request(const kube::AdmissionRequest& release,
+                                                     const kube::Object& object,
+                                                     const kube::Object& stored = {});
+
+// Returns whether the request for a release's Secret starts an upgrade, and not an install.
+[[nodiscard]] inline bool is_upgrade(const kube::AdmissionRequest& release) {
+  return release.object.labels().find("status") == "pending-upgrade";
+}
 
 }  // namespace tempo_admission::admission

@@ -96,7 +96,8 @@ MountedFinding to_mounted_finding(const policy::Finding& finding, const std::str
           .description = policy::meaning_of(problem),
           .detail = problem.detail,
           .mode = enforcement_mode_of_mounted_finding(finding),
-          .lift = problem.lift};
+          .lift = problem.lift,
+          .impact = problem.impact};
 }
 
 MountedViolation to_mounted_violation(const policy::Finding& finding,
@@ -250,7 +251,8 @@ void add_flag_violations(const Rollout& rollout, const policy::Setup& setup,
 
 std::string MountedFinding::format_location() const {
   const std::string line_suffix = line == 0 ? "" : ", line " + std::to_string(line);
-  return "ConfigMap " + in_quotes(config_map) +
+  return (is_in_secret() ? "Secret " + in_quotes(config_map.substr(planned_secret_prefix.size()))
+                         : "ConfigMap " + in_quotes(config_map)) +
          (file_role.empty() ? "" : " (" + std::string(file_role) + line_suffix + ")");
 }
 

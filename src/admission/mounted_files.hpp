@@ -29,6 +29,10 @@
 
 namespace tempo_admission::admission {
 
+// The review of a Helm release presents each planned Secret as a ConfigMap whose name has this
+// prefix. No real name has a colon.
+inline constexpr std::string_view planned_secret_prefix = "Secret:";
+
 // Records the location and the kind of a problem in a mounted file.
 struct MountedFinding {
   std::string config_map;
@@ -45,7 +49,9 @@ struct MountedFinding {
   // violated rule, such as `warn`. Any other problem has the mode `enforce`.
   policy::Mode mode = policy::Mode::enforce;
   Lift lift = Lift::impossible;
+  Impact impact = Impact::ordinary;
 
+  [[nodiscard]] bool is_in_secret() const { return config_map.starts_with(planned_secret_prefix); }
   // Returns, for example, "ConfigMap 'tempo-config' (tempo.yaml, line 12)".
   [[nodiscard]] std::string format_location() const;
 

@@ -1,29 +1,33 @@
 #include "admission/release_review.hpp"
 
 #include <algorithm>
-#include <cstddef>
 #include <cstdint>
 #include <iterator>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "admission/helm_release.hpp"
-#include "admission/mounted_files.hpp"
-#include "admission/pod_template.hpp"
+#include "admission/planned_workloads.hpp"
 #include "admission/rollout.hpp"
 #include "admission/written_config_map.hpp"
+#include "tempo_admission/admission/admitter.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/fetched.hpp"
+#include "tempo_admission/policy/fetched_object.hpp"
 #include "tempo_admission/policy/helm_releases.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/owner_confirmations.hpp"
@@ -31,73 +35,61 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/policy/wanted_config_maps.hpp"
-#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::admission {
 namespace {
 
 using policy::RefusedWrite;
 
-// Each Secret and workload is charged this much for the work that its check does not count.
-constexpr std::uint64_t steps_per_object = 50'000;
-// Once a refusal lists this many objects, no more Secrets or workloads are checked.
-constexpr std::size_t max_refused_objects = 4;
+constexpr const char* too_large = "it is too large";
 
-// Returns the request with which Helm will write the object, as the user who stores the release.
-kube::AdmissionRequest planned_request(const kube::AdmissionRequest& release,
-                                       const kube::Object& object,
-                                       const kube::Object& stored = {}) {
-  kube::AdmissionRequest request = release;
-  const bool is_core = object.json()["apiVersion"].string_or_empty() == "v1";
-  request.kind = {.group = is_core ? "" : policy::workload_group,
-                  .version = "v1",
-                  .kind = object.json()["kind"].string_or_empty()};
-  request.name = object.name();
-  request.operation = stored.present() ? kube::Operation::update : kube::Operation::create;
-  request.object = object;
-  request.old_object = stored;
-  return request;
+// A planned ConfigMap or Secret with one of Tempo's files.
+struct PlannedFile {
+  kube::Object object;
+  policy::RuleHit rule;
+  bool has_config = false;  // The object has tempo.yaml, and `rule` is the one for that file.
+};
+
+std::optional<policy::RuleHit> find_config_rule(const ReleasePlan& plan,
+                                                const kube::Object& object) {
+  return find_file_rule(plan.policy, planned_request(plan.question.request, object), plan.budget,
+                        policy::TextFormat::config);
 }
 
-// Returns nullopt if the object's label is not a version.
-std::optional<bool> is_for_tempo_3(const kube::Object& object) {
-  const auto label = tempo::parse_version(object.labels().find(kube::version_label).value_or(""));
-  return label ? std::optional(label->version >= tempo::Version::v3_0) : std::nullopt;
+std::vector<PlannedFile> list_planned_files(const ReleasePlan& plan) {
+  std::vector<PlannedFile> files;
+  for (const auto* objects : {&plan.release.config_maps, &plan.release.secrets})
+    for (const kube::Object& planned : *objects)
+      if (const auto rule = find_config_rule(plan, planned))
+        files.push_back({planned, *rule, true});
+      else if (const auto other = find_file_rule(
+                   plan.policy, planned_request(plan.question.request, planned), plan.budget))
+        files.push_back({planned, *other});
+  return files;
 }
 
-// Returns the names of the ConfigMaps without which Tempo's files cannot be checked. Returns none
-// if the manifest repeats a ConfigMap, so that the limit on reads also bounds the number of checks.
-std::vector<std::string> list_required_config_maps(const policy::Policy& policy,
-                                                   const policy::Question& question,
-                                                   const HelmRelease& release) {
+// Returns the names of the ConfigMaps without which the files cannot be checked. A Secret may
+// replace the ConfigMap of its name.
+std::vector<std::string> list_required_config_maps(const ReleasePlan& plan,
+                                                   const std::vector<PlannedFile>& files) {
   std::vector<std::string> names;
-  std::set<std::string_view> planned_names;
-  for (const kube::Object& planned : release.config_maps) {
-    if (!planned_names.insert(planned.name()).second) return {};
-    if (!has_key_of_a_rule(policy, planned)) continue;
-    names.emplace_back(planned.name());
-    kube::AdmissionRequest update = planned_request(question.request, planned);
+  for (const PlannedFile& file : files) {
+    if (file.object.is_secret() && !is_upgrade(plan.question.request)) continue;
+    names.emplace_back(file.object.name());
+    kube::AdmissionRequest update = planned_request(plan.question.request, file.object);
     update.operation = kube::Operation::update;  // The stored version is not fetched yet.
-    std::ranges::move(wanted_config_maps(policy, update), std::back_inserter(names));
+    std::ranges::move(wanted_config_maps(plan.policy, update), std::back_inserter(names));
   }
-  if (!names.empty() && owners_may_confirm(policy, question))
+  if (owners_may_confirm(plan.policy, plan.question))
     names.emplace_back(policy::confirmations_config_map);
   return names;
 }
 
-// Calls `visit` with a review of each workload that the policy selects, while the budget lasts.
-void for_each_workload(const policy::Policy& policy, const policy::Question& question,
-                       const HelmRelease& release, Effort& budget, const auto& visit) {
-  for (const kube::Object& planned : release.workloads) {
-    const kube::AdmissionRequest request = planned_request(question.request, planned);
-    const policy::Question write{
-        .request = request, .now = question.now, .fetched = question.fetched};
-    const auto rule = policy::find_rollout_rule(policy, write);
-    if (!rule || !budget.spend(steps_per_object, "checking a release")) continue;
-    Rollout rollout{.policy = policy, .question = write, .rule = *rule};
-    if (const auto workload = read_workload(rollout, planned, budget)) visit(rollout, *workload);
-  }
+std::string describe_failed_read(const policy::Fetched& fetched, const std::string& name) {
+  return fetched.config_maps.contains(name) ? "ConfigMap " + in_quotes(name) + " could not be read"
+                                            : "it needs too many ConfigMaps";
 }
 
 // A stored ConfigMap may have labels, annotations or keys that the manifest lacks. Helm removes
@@ -108,34 +100,43 @@ enum class Leftovers : std::uint8_t { removed, kept };
 // With Leftovers::kept, the refusals may quote stored objects, and must not be shown.
 class Rehearsal {
  public:
-  Rehearsal(const policy::Policy& policy, const policy::Question& question,
-            const HelmRelease& release, Leftovers leftovers, Effort& budget)
-      : release_(release),
+  Rehearsal(const ReleasePlan& plan, const std::vector<PlannedFile>& files, Leftovers leftovers)
+      : plan_(plan),
+        files_(files),
         leftovers_(leftovers),
-        budget_(budget),
-        cluster_(question.fetched),
-        question_{.request = question.request, .now = question.now, .fetched = cluster_},
-        policy_(policy) {
+        cluster_(plan.question.fetched),
+        question_{.request = plan.question.request, .now = plan.question.now, .fetched = cluster_},
+        policy_(plan.policy) {
     // Confirmations count wherever the manifest has them, because a retry would find them stored.
     for (const kube::Object& planned : release_.config_maps)
-      if (planned.name() == policy::confirmations_config_map && !has_key_of_a_rule(policy, planned))
+      if (planned.name() == policy::confirmations_config_map &&
+          !has_key_of_a_rule(policy_, planned))
         store(planned);
-    policy_ = in_namespace(apply_owner_confirmations(policy, question_), question_);
+    policy_ = in_namespace(apply_owner_confirmations(plan.policy, question_), question_);
   }
 
-  // Returns the refusal of the release, or nullopt if it is allowed.
-  std::optional<RefusedWrite> run() {
-    bool is_predictable = true;
-    for (const kube::Object& planned : release_.config_maps)
-      is_predictable = is_predictable && write_config_map(planned);
-    if (is_predictable && upgrades_to_tempo_3_) {
-      check_secrets();
-      // Workloads would only repeat that Tempo cannot load a refused file.
-      if (!refuses_unloadable_file()) check_workloads();
+  // Returns the refusal of the release, or nullopt if it is allowed. An error says why the outcome
+  // of its writes cannot be predicted.
+  Result<std::optional<RefusedWrite>> run() {
+    for (const kube::Object& planned : release_.config_maps) write_config_map(planned);
+    for (const PlannedFile& file : files_)
+      if (file.object.is_secret() && refused_.size() < max_refused_objects &&
+          budget_.spend(steps_per_planned_object, "checking a release"))
+        check_secret(file);
+    // Workloads would only repeat that Tempo cannot load a refused file, and its correction would
+    // need another confirmation.
+    if (!refuses_unloadable_file()) {
+      if (is_upgrade(question_.request)) ask_to_confirm_uncompared_config();
+      check_workloads();
     }
-    if (refused_.empty() || changes_tenants_chart_) return std::nullopt;
-    return RefusedWrite{.request = refused_.front().request,
-                        .decision = refuse_release(policy_, question_, refused_)};
+    if (!refused_.empty() && changes_tenants_chart_)
+      return failure("it may revoke a token, and so must start");
+    if (!refused_.empty())
+      return RefusedWrite{.request = refused_.front().request,
+                          .decision = refuse_release(policy_, question_, refused_)};
+    if (budget_.is_spent()) return failure(too_large);
+    if (!skip_reason_.empty()) return failure(skip_reason_);
+    return std::nullopt;
   }
 
  private:
@@ -158,68 +159,131 @@ class Rehearsal {
     return {.request = request, .now = question_.now, .fetched = cluster_};
   }
 
-  // Returns false if the budget does not suffice.
-  bool write_config_map(const kube::Object& planned) {
-    if (!has_key_of_a_rule(policy_, planned)) {
-      store(planned);
-      return true;
-    }
+  void write_config_map(const kube::Object& planned) {
+    if (!has_key_of_a_rule(policy_, planned) || !release_.stored.contains(planned.name()))
+      return store(planned);
     const kube::Object stored = stored_version_of(planned);
     kube::JsonReader reader;
     const kube::Object written(reader.read({written_config_map(planned, kept_part_of(planned))})
                                    .value_or(kube::JsonValue()));
-    if (stored.present() && have_same_data_and_labels(written, stored)) return true;
-    const kube::AdmissionRequest request = planned_request(question_.request, written, stored);
-    auto result = check_planned_write(policy_, question_about(request), budget_);
-    if (!result) return false;
-    upgrades_to_tempo_3_ |= !result->rules.empty() && is_for_tempo_3(stored) == false &&
-                            is_for_tempo_3(written) == true;
+    if (stored.present() && have_same_data_and_labels(written, stored)) return;
     // A parent chart may include tempo-tenants, and this update may then revoke a token.
     changes_tenants_chart_ |= stored.present() && policy::is_of_tenants_chart(planned);
+    const kube::AdmissionRequest request = planned_request(question_.request, written, stored);
+    auto result = check_planned_write(policy_, question_about(request), budget_);
+    if (!result) return;
+    if (!result->rules.empty()) {
+      const bool is_edit_of_tenants = stored.present() && have_same_labels(written, stored) &&
+                                      !find_config_rule(plan_, planned);
+      (is_edit_of_tenants ? changes_tenants_ : changes_more_) = true;
+    }
     // A refused ConfigMap counts as written too, so that one round of confirmations is enough.
     store(planned, *result);
     // A confirmation may have a digest of all keys, which would not match the real write.
-    if (!has_unplanned_key(stored, planned)) add_if_refused(planned, *std::move(result), stored);
-    return true;
+    if (!has_unplanned_key(stored, planned))
+      add_if_refused(planned, *std::move(result), stored);
+    else if (std::ranges::any_of(result->findings, policy::denies))
+      skip_reason_ = "ConfigMap " + in_quotes(planned.name()) + " has a key that the chart lacks";
   }
 
-  // The webhook cannot read a stored Secret, so it cannot tell whether other errors are new.
-  void check_secrets() {
-    for (const kube::Object& planned : release_.secrets) {
-      if (refused_.size() >= max_refused_objects || !has_key_of_a_rule(policy_, planned) ||
-          !budget_.spend(steps_per_object, "checking a release"))
-        continue;
-      const kube::AdmissionRequest request = planned_request(question_.request, planned);
-      auto result = check_planned_write(policy_, question_about(request), budget_);
-      if (!result) return;
-      std::erase_if(result->findings, [](const policy::Finding& finding) {
+  // Returns the ConfigMap with tempo.yaml that the upgrade replaces with this Secret, if any. It
+  // may have another name only if the release has no second tempo.yaml that it could belong to.
+  [[nodiscard]] kube::Object find_replaced_config_map(const PlannedFile& secret) const {
+    if (!secret.has_config || !is_upgrade(question_.request)) return {};
+    const bool is_only_config = std::ranges::count(files_, true, &PlannedFile::has_config) == 1;
+    for (const auto& [name, fetched] : release_.stored) {
+      const kube::Object& stored = fetched.object();
+      if ((is_only_config || name == secret.object.name()) &&
+          stored.annotations().find("meta.helm.sh/release-name") ==
+              question_.request.object.labels().find("name") &&
+          std::ranges::count(release_.config_maps, name, &kube::Object::name) == 0 &&
+          find_config_rule(plan_, stored))
+        return stored;
+    }
+    return {};
+  }
+
+  // The webhook cannot read a stored Secret, so it cannot tell whether an error is new. Unless Helm
+  // creates the Secret, only the errors that stop Tempo count.
+  void check_secret(const PlannedFile& secret) {
+    const kube::Object replaced = find_replaced_config_map(secret);
+    const auto check = [&](const kube::Object& stored) {
+      const auto request = planned_request(question_.request, secret.object, stored);
+      return check_planned_write(policy_, question_about(request), budget_)
+          .value_or(policy::ReviewResult());
+    };
+    policy::ReviewResult result = check({});
+    if (is_upgrade(question_.request) && !replaced.present())
+      std::erase_if(result.findings, [](const policy::Finding& finding) {
         return !check::keeps_tempo_from_starting(finding.what);
       });
-      add_if_refused(planned, *std::move(result));
+    if (replaced.present() && std::ranges::none_of(result.findings, policy::denies)) {
+      changes_more_ = true;
+      result = check(replaced);
+      for (policy::Finding& finding : result.findings)
+        end_hint_with(finding.what, "it was compared with ConfigMap " + in_quotes(replaced.name()) +
+                                        ", so delete that if Helm has only kept it");
     }
+    add_if_refused(secret.object, std::move(result));
   }
 
-  // All workloads mount the same files, so each reason is reported only for the first.
-  void check_workloads() {
-    const Rollout of_release{.policy = policy_, .question = question_, .rule = {}};
-    MountedFiles files(of_release);
-    std::set<std::string> reasons;
-    const auto check_workload = [&](Rollout& rollout, const Workload& workload) {
-      if (refused_.size() >= max_refused_objects) return;
-      const MountedVerdict verdict = files.check_workload_with_config_maps(workload, budget_);
-      if (!budget_.is_spent()) check_start_of_planned_workload(rollout, workload, verdict);
-      std::erase_if(rollout.result.findings, [&](const policy::Finding& finding) {
-        return !reasons.insert(finding.what.message).second;
-      });
-      rollout.result.rules = {rollout.rule};
-      add_if_refused(rollout.request.object, std::move(rollout.result));
+  // Returns the name of the missing ConfigMap that shows that the planned tempo.yaml has a new name
+  // or kind, or "". For a file in a Secret, the ConfigMap with the tenants is the only sign.
+  [[nodiscard]] std::string_view find_sign_of_new_name(const PlannedFile& config) const {
+    if (!config.object.is_secret())
+      return find_config_rule(plan_, stored_version_of(config.object)) ? "" : config.object.name();
+    if (find_replaced_config_map(config).present()) return "";
+    const auto is_new = [&](const PlannedFile& file) {
+      return !file.object.is_secret() && !policy::is_of_tenants_chart(file.object) &&
+             !stored_version_of(file.object).present();
     };
-    for_each_workload(policy_, question_, release_, budget_, check_workload);
+    const auto tenants = std::ranges::find_if(files_, is_new);
+    return tenants == files_.end() ? "" : tenants->object.name();
+  }
+
+  // Helm creates a file with a new name or kind, so no later review compares it with the old one.
+  void ask_to_confirm_uncompared_config() {
+    const auto config = std::ranges::find_if(files_, [&](const PlannedFile& file) {
+      return file.has_config && !file.rule.is_unlabelled && !find_sign_of_new_name(file).empty();
+    });
+    if (config == files_.end() || budget_.is_spent()) return;
+    std::string subject;
+    for (const PlannedFile& file : files_) subject += written_config_map(file.object, {});
+    const kube::AdmissionRequest request = planned_request(question_.request, config->object);
+    const policy::Question write = question_about(request);
+    auto loss = make_release_loss(
+        policy_, write,
+        diagnostic(code::change_not_known, Position(),
+                   "this upgrade creates Tempo's files in ConfigMap " +
+                       in_quotes(find_sign_of_new_name(*config)) +
+                       ", so tempo.yaml cannot be compared with an earlier one",
+                   "if the file has moved, check that it keeps your retention, storage and "
+                   "multitenancy; nothing is lost if no install has succeeded yet, or if you "
+                   "restore a deleted ConfigMap with unchanged values"),
+        subject);
+    if (!loss) return;
+    Rollout rollout{.policy = policy_, .question = write, .rule = config->rule};
+    rollout.add("tempo.yaml", std::move(loss->finding), loss->handling);
+    rollout.result.rules = {config->rule};
+    add_if_refused(config->object, std::move(rollout.result));
+  }
+
+  void check_workloads() {
+    PlannedWorkloadsResult result = check_planned_workloads(
+        {policy_, plan_.question, release_, budget_}, cluster_,
+        changes_tenants_ && !changes_more_ ? ChangedFiles::only_tenants : ChangedFiles::other);
+    for (auto& [workload, findings] : result.refused) add_if_refused(workload, std::move(findings));
+    if (!result.unread_config_map.empty())
+      skip_reason_ = describe_failed_read(cluster_, result.unread_config_map);
   }
 
   [[nodiscard]] bool refuses_unloadable_file() const {
-    return std::ranges::any_of(
-        refused_, [](const RefusedWrite& write) { return write.decision.tempo_accepts == false; });
+    return std::ranges::any_of(refused_, [](const RefusedWrite& write) {
+      return write.decision.tempo_accepts == false ||
+             std::ranges::any_of(write.decision.findings, [](const policy::Finding& finding) {
+               return denies(finding) && finding.what.code == code::manifest_would_not_start.code;
+             });
+    });
   }
 
   // The answer is worded as for a creation, so that not even the choice of warnings reveals the
@@ -233,16 +297,60 @@ class Rehearsal {
          .decision = concluded(policy_, question_about(creation), std::move(result))});
   }
 
-  const HelmRelease& release_;
+  const ReleasePlan& plan_;
+  const HelmRelease& release_ = plan_.release;
+  Effort& budget_ = plan_.budget;
+  const std::vector<PlannedFile>& files_;
   const Leftovers leftovers_;
-  Effort& budget_;
   policy::Fetched cluster_;  // The ConfigMaps as the writes so far have left them.
   const policy::Question question_;
   policy::Policy policy_;  // This applies to the namespace, and includes its confirmations.
   std::vector<RefusedWrite> refused_;
-  bool upgrades_to_tempo_3_ = false;
+  std::string skip_reason_;
+  bool changes_tenants_ = false;
+  bool changes_more_ = false;  // The release changes tempo.yaml or a label, or adds a file.
   bool changes_tenants_chart_ = false;
 };
+
+// Returns the first rule for one of the release's objects, or nullopt if it is not Tempo's.
+std::optional<policy::RuleHit> find_any_rule(const ReleasePlan& plan,
+                                             const std::vector<PlannedFile>& files) {
+  for (const PlannedFile& file : files)
+    if (!policy::is_of_tenants_chart(file.object)) return file.rule;
+  for (const kube::Object& workload : plan.release.workloads) {
+    const kube::AdmissionRequest request = planned_request(plan.question.request, workload);
+    if (const auto rule = policy::find_rollout_rule(plan.policy, {.request = request})) return rule;
+  }
+  return std::nullopt;
+}
+
+// Has the same results as Rehearsal::run(). A repeated ConfigMap is an error, so that the limit on
+// reads also bounds the number of checks.
+Result<std::optional<RefusedWrite>> rehearse(const ReleasePlan& plan,
+                                             const std::vector<PlannedFile>& files) {
+  const HelmRelease& release = plan.release;
+  for (const std::string& name : list_required_config_maps(plan, files))
+    if (!release.stored.contains(name))
+      return failure(describe_failed_read(plan.question.fetched, name));
+  for (const auto& [name, stored] : release.stored)
+    if (std::ranges::count(release.config_maps, name, &kube::Object::name) > 1)
+      return failure("it repeats ConfigMap " + in_quotes(name));
+
+  auto refusal = Rehearsal(plan, files, Leftovers::removed).run();
+  const auto has_leftovers = [&](const kube::Object& planned) {
+    const auto stored = release.stored.find(planned.name());
+    return stored != release.stored.end() && has_unplanned_entry(stored->second.object(), planned);
+  };
+  if (!refusal || !*refusal || std::ranges::none_of(release.config_maps, has_leftovers))
+    return refusal;
+  auto with_leftovers = Rehearsal(plan, files, Leftovers::kept).run();
+  return with_leftovers && *with_leftovers ? refusal : with_leftovers;
+}
+
+void skip_with_warning(std::string reason, Admission& admission) {
+  admission.decision.warnings = {"the release was not checked as a whole, because " + reason};
+  admission.release_skipped = std::move(reason);
+}
 
 }  // namespace
 
@@ -251,42 +359,40 @@ std::vector<std::string> list_release_config_maps(const policy::Policy& policy,
   Effort budget(policy::budget_of(policy).steps);
   const auto release = decode_helm_release(question.request, budget);
   if (!release) return {};
-  std::vector<std::string> names = list_required_config_maps(policy, question, *release);
-  const auto may_upgrade = [](const kube::Object& planned) {
-    return is_for_tempo_3(planned) == true;
-  };
-  if (names.empty() || std::ranges::none_of(release->config_maps, may_upgrade)) return names;
-  for_each_workload(in_namespace(policy, question), question, *release, budget,
-                    [&](const Rollout&, const Workload& workload) {
-                      std::ranges::move(workload.config_map_names(), std::back_inserter(names));
-                    });
+  const ReleasePlan plan{in_namespace(policy, question), question, *release, budget};
+  const std::vector<PlannedFile> files = list_planned_files(plan);
+  if (!find_any_rule(plan, files)) return {};
+  std::vector<std::string> names = list_required_config_maps(plan, files);
+  std::ranges::move(list_planned_mounts(plan), std::back_inserter(names));
   return names;
 }
 
-std::optional<ReleaseRefusal> review_release(const policy::Policy& policy,
-                                             const policy::Question& question) {
-  if (question.fetched.config_maps.empty()) return std::nullopt;
+void review_release(const policy::Policy& policy, const policy::Question& question,
+                    Admission& admission) {
   Effort budget(policy::budget_of(policy).steps);
   std::unique_ptr<HelmRelease> release = decode_helm_release(question.request, budget);
-  if (!release) return std::nullopt;
+  if (!release) return skip_with_warning("it is too large, or has an unknown format", admission);
+  const ReleasePlan plan{in_namespace(policy, question), question, *release, budget};
+  const std::vector<PlannedFile> files = list_planned_files(plan);
+  if (budget.is_spent()) return skip_with_warning(too_large, admission);
+  const auto rule = find_any_rule(plan, files);
+  if (!rule) {
+    admission.release_skipped =
+        release->must_start ? "its chart must always start" : "it has no file or workload of Tempo";
+    return;
+  }
   for (const auto& [name, fetched] : question.fetched.config_maps)
     if (policy::FetchedObject stored(question.fetched, name);
         stored.object().present() || stored.is_absent())
       release->stored.emplace(name, std::move(stored));
-  const auto is_read = [&](const std::string& name) { return release->stored.contains(name); };
-  const std::vector<std::string> required = list_required_config_maps(policy, question, *release);
-  if (required.empty() || !std::ranges::all_of(required, is_read)) return std::nullopt;
 
-  auto refusal = Rehearsal(policy, question, *release, Leftovers::removed, budget).run();
-  if (!refusal) return std::nullopt;
-  const auto has_leftovers = [&](const kube::Object& planned) {
-    const auto stored = release->stored.find(planned.name());
-    return stored != release->stored.end() && has_unplanned_entry(stored->second.object(), planned);
-  };
-  if (std::ranges::any_of(release->config_maps, has_leftovers) &&
-      !Rehearsal(policy, question, *release, Leftovers::kept, budget).run())
-    return std::nullopt;
-  return ReleaseRefusal{.write = *std::move(refusal), .release = std::move(release)};
+  auto refusal = rehearse(plan, files);
+  if (!refusal) return skip_with_warning(refusal.error().message, admission);
+  admission.decision.rules = {*rule};
+  if (!*refusal) return;
+  admission.request = (*refusal)->request;
+  admission.decision = std::move((*refusal)->decision);
+  admission.release = std::move(release);
 }
 
 }  // namespace tempo_admission::admission

@@ -2,13 +2,10 @@
 // still follow, so a release is allowed whenever the outcome of its writes cannot be predicted.
 #pragma once
 
-#include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
-#include "admission/helm_release.hpp"
-#include "tempo_admission/policy/planned_write.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 
@@ -20,14 +17,9 @@ namespace tempo_admission::admission {
 [[nodiscard]] std::vector<std::string> list_release_config_maps(const policy::Policy& policy,
                                                                 const policy::Question& question);
 
-struct ReleaseRefusal {
-  // The decision is about the whole release, and the request is about its first refused object.
-  policy::RefusedWrite write;
-  std::unique_ptr<HelmRelease> release;  // This owns the objects of that request.
-};
-
-// Returns nullopt if the release is allowed.
-[[nodiscard]] std::optional<ReleaseRefusal> review_release(const policy::Policy& policy,
-                                                           const policy::Question& question);
+// Sets the decision, and says if the release is skipped. The log, the metrics and the Event of a
+// refusal name its first refused object and not the Secret, so a refusal replaces the request too.
+void review_release(const policy::Policy& policy, const policy::Question& question,
+                    Admission& admission);
 
 }  // namespace tempo_admission::admission

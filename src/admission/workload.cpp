@@ -496,11 +496,10 @@ std::vector<std::string> list_workload_config_maps(const Rollout& rollout) {
 
 void check_start_of_planned_workload(Rollout& rollout, const Workload& workload,
                                      const MountedVerdict& verdict) {
-  if (replicas_of(rollout.request.object) == 0) return;
   for (const MountedFinding& reason : pick_fatal_findings_to_show(verdict.fatal_findings))
     report_start_failure(rollout, reason, workload,
-                         "correct that file; for the cause, give that ConfigMap and the output of "
-                         "helm template to tempo-admission check",
+                         "for the cause, give that file and the output of helm template to "
+                         "tempo-admission check",
                          {Evidence::workload});
 }
 

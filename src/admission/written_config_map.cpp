@@ -69,14 +69,17 @@ std::string written_config_map(const kube::Object& planned, const kube::Object& 
   return text.take();
 }
 
-bool have_same_data_and_labels(const kube::Object& left, const kube::Object& right) {
+bool have_same_labels(const kube::Object& left, const kube::Object& right) {
   const auto labels_of = [](const kube::Object& object) {
     Entries labels = entries_of(object.labels());
     labels.erase(managed_by_label);
     return labels;
   };
-  return labels_of(left) == labels_of(right) &&
-         entries_of(left.data()) == entries_of(right.data()) &&
+  return labels_of(left) == labels_of(right);
+}
+
+bool have_same_data_and_labels(const kube::Object& left, const kube::Object& right) {
+  return have_same_labels(left, right) && entries_of(left.data()) == entries_of(right.data()) &&
          entries_of(left.binary_data()) == entries_of(right.binary_data());
 }
 

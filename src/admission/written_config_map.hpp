@@ -15,6 +15,7 @@ namespace tempo_admission::admission {
                                              const std::vector<kube::PatchOp>& patch = {});
 
 // The label that Helm adds does not count.
+[[nodiscard]] bool have_same_labels(const kube::Object& left, const kube::Object& right);
 [[nodiscard]] bool have_same_data_and_labels(const kube::Object& left, const kube::Object& right);
 
 // Returns whether `stored` has a key in its data that `planned` lacks.

@@ -26,6 +26,7 @@ add_room(policy
     change/loss_causes.cpp
     change/loss_messages.cpp
     change/losses.cpp
+    change/release_loss.cpp
     change/removal_digests.cpp
     change/retention_and_storage.cpp
     decide.cpp

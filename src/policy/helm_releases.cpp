@@ -1,21 +1,30 @@
 #include "tempo_admission/policy/helm_releases.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "policy/judge/files/config_map_text.hpp"
+#include "policy/judge/files/copies.hpp"
+#include "policy/judge/files/readings.hpp"
+#include "policy/judge/files/unlabelled.hpp"
+#include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
 
@@ -65,6 +74,29 @@ std::string_view checked_release_name(const Policy& policy, const Question& ques
 
 bool is_of_tenants_chart(const kube::Object& object) {
   return object.labels().find(helm_chart_label).value_or("").starts_with("tempo-tenants-");
+}
+
+std::optional<RuleHit> find_file_rule(const Policy& policy, const kube::AdmissionRequest& request,
+                                      Effort& budget, std::optional<TextFormat> format) {
+  const Model& model = policy.model();
+  const kube::Object& object = request.object;
+  const auto is_in_object = [&](const std::string& key) {
+    return holds_key(object, key) && !holds_data_source(object, key);
+  };
+  const Review review{{.request = request}, model};
+  if (!original_of(review, object).empty()) return std::nullopt;
+  Readings readings(review, object, budget);
+  std::size_t index = model.services.size();
+  for (const TextRule& rule : model.texts) {
+    RuleHit hit{.rule = index++, .mode = rule.mode};
+    if (rule.mode == Mode::off || rule.format != format.value_or(rule.format) ||
+        (object.is_secret() && !rule.wants_secrets) ||
+        std::ranges::none_of(rule.keys, is_in_object))
+      continue;
+    hit.is_unlabelled = is_unlabelled_under(model, rule, request, readings);
+    if (hit.is_unlabelled || selects(rule.filter, object, request)) return hit;
+  }
+  return std::nullopt;
 }
 
 bool has_key_of_a_rule(const Policy& policy, const kube::Object& object) {

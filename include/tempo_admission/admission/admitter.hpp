@@ -47,6 +47,7 @@ struct Admission {
   std::vector<std::string> wanted;
   // Set if a Helm release is refused. `request` is then about one of its objects, which this owns.
   std::shared_ptr<const HelmRelease> release;
+  std::string release_skipped;  // Says why a Helm release was not checked as a whole.
 };
 
 // No review asks for more ConfigMaps than this.

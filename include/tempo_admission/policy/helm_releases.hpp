@@ -3,12 +3,17 @@
 // which of those Secrets the webhook checks.
 #pragma once
 
+#include <optional>
 #include <string_view>
 
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
 
@@ -33,6 +38,14 @@ inline constexpr const char* releases_webhook = "releases.tempo-admission.io";
 
 // Returns whether the object comes from the chart that declares tenants and revokes their tokens.
 [[nodiscard]] bool is_of_tenants_chart(const kube::Object& object);
+
+// Returns the first rule that checks a file in the ConfigMap or Secret of the request. With
+// `format`, only the rules for that kind of file count. Recognizing an unlabelled object costs
+// `budget`.
+[[nodiscard]] std::optional<RuleHit> find_file_rule(const Policy& policy,
+                                                    const kube::AdmissionRequest& request,
+                                                    Effort& budget,
+                                                    std::optional<TextFormat> format = {});
 
 // Returns whether the ConfigMap or Secret has a key under which some rule expects a file.
 [[nodiscard]] bool has_key_of_a_rule(const Policy& policy, const kube::Object& object);

@@ -258,6 +258,7 @@ void DecisionLog::write(const policy::Policy& policy, kube::Phase phase,
   if (admission.http_status == 200) {
     add_who_and_what(line, admission.request);
     add_verdict(line, policy, phase, admission.decision);
+    if (!admission.release_skipped.empty()) line.text("releaseSkipped", admission.release_skipped);
     add_excused(line, line_, admission.decision.excused);
     add_tenant_changes(line, line_, admission.decision);
   } else {
