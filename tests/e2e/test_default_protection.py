@@ -6,9 +6,10 @@ from dataclasses import replace
 import pytest
 from harness.policy_check import checking_policies
 from harness.release import ENFORCING, Release
-from harness.tempo_release import Tempo, with_config_in_secret
+from harness.tempo_release import Tempo
 from harness.tempo_stacks import serve_tempo_stacks, tempo_stack
 from support.sequences.releases import Values, objects_of
+from support.sequences.upgrades import with_config_in_secret
 
 LOSS, TYPO = "[change/loses-traces]", "[config/unknown-field]"
 STORED = Values(chart="tempo-distributed", retention=30, tenants={"billing": 90, "search": 20})

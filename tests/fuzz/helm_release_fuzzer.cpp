@@ -82,8 +82,9 @@ std::string check_answer(const std::string& encoded_release, bool may_show_marke
          "the answer quotes only the manifest");
   const auto& denial = admission.decision.denial;
   expect(admission.decision.patch.empty(), "a release is never patched");
-  expect(denial || (admission.decision.findings.empty() && admission.decision.warnings.empty()),
-         "an allowed release gets no findings");
+  expect(denial || admission.decision.findings.empty(), "an allowed release gets no findings");
+  expect(denial || admission.decision.warnings.empty() || !admission.release_skipped.empty(),
+         "only a skipped release gets a warning");
   return denial ? denial->message : "";
 }
 

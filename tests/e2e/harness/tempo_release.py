@@ -1,6 +1,5 @@
 """The small release of support.sequences, deployed by Helm into a namespace of its own."""
 
-import copy
 import json
 import subprocess
 
@@ -37,15 +36,6 @@ class Tempo:
         pods = oracle.restarted(stored)
         assert pods.keys() == {name for name, one in stored.items() if one["kind"] == "Deployment"}
         return oracle.kept_by(pods.values(), stored)
-
-
-def with_config_in_secret(objects):
-    """Moves tempo.yaml to a Secret, as `configStorageType: Secret` does."""
-    runtime, config, *workloads = copy.deepcopy(objects)
-    for workload in workloads:
-        workload["spec"]["template"]["spec"]["volumes"][0] = {"name": "conf", "secret": {"secretName": config["metadata"]["name"]}}
-    config["stringData"] = config.pop("data")
-    return [runtime, config | {"kind": "Secret"}, *workloads]
 
 
 def generations(tempo):

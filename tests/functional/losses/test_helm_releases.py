@@ -1,70 +1,21 @@
 """The webhook refuses a Helm release as a whole if it would refuse one of its writes, and allows it if it cannot tell."""
 
-import copy
-import json
 import re
 from dataclasses import replace
 
 import pytest
-from fake_api_server import status
-from guarded_cluster import RECOMMENDED, GuardedCluster, edited
-from reviews import review
+from announced_releases import OWNERS, announce, confirmations_for, upgrade, with_metadata
+from announced_releases import cluster as cluster
+from announced_releases import start as start
+from guarded_cluster import RECOMMENDED, edited
 from stored_objects import as_secret
-from support.helm_releases import manifest_of, packed, release_secret
+from support.helm_releases import release_secret
 from support.program import wait_until
 from support.sequences.releases import START, config_of, objects_of, runtime_of
 
 CUT = replace(START, retention=3)
 TO_3 = replace(START, major=3)
-OWNERS = RECOMMENDED + "ownersConfirm: true\n"
 CAP = "tenants: [{name: overrides, ratchet: false, limits: [{path: ingestion.rate_limit_bytes, max: 1000, tenants: [billing]}]}]\n"
-CONFIRMATIONS = "tempo-admission-confirmations"
-
-
-@pytest.fixture
-def start(certs, tmp_path):
-    started = []
-
-    def start_cluster(rules=RECOMMENDED, stored=START, **options):
-        started.append(GuardedCluster(certs, tmp_path, rules, **options))
-        started[0].store(*objects_of(stored)[:2])
-        return started[0]
-
-    yield start_cluster
-    started[0].__exit__()
-
-
-@pytest.fixture
-def cluster(start):
-    return start()
-
-
-def announce(cluster, objects, **options):
-    return cluster.write(release_secret(objects, **options), phases=["validate"], store=False)
-
-
-def upgrade(cluster, objects):
-    """Does what Helm does. If the release is allowed, so must be each ConfigMap."""
-    answer = announce(cluster, objects)
-    for one in objects:
-        if answer.is_allowed and one["kind"] == "ConfigMap":
-            written = cluster.write(one)
-            assert written.is_allowed, written.refusal
-    return answer
-
-
-def with_metadata(one, **members):
-    one = copy.deepcopy(one)
-    for name, value in members.items():
-        one["metadata"][name] = one["metadata"].get(name, {}) | value if isinstance(value, dict) else value
-    return one
-
-
-def confirmations_for(refusal):
-    (command,) = re.findall(r"kubectl -n .*", refusal)
-    data = dict(re.findall(r"--from-literal=([\w-]+)='([^']*)'", command))
-    assert data, command
-    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": CONFIRMATIONS}, "data": data}
 
 
 def test_a_refusal_lists_both_config_maps_and_one_round_of_confirmations_is_enough(start):
@@ -204,43 +155,15 @@ def test_a_parent_chart_can_always_revoke_a_token(cluster):
 
     cluster.store(declaration("active"))
     assert not announce(cluster, [declaration("active"), *objects_of(CUT)], chart="platform").is_allowed
-    assert announce(cluster, [declaration("inactive"), *objects_of(CUT)], chart="platform").is_allowed
+    revoking = announce(cluster, [*objects_of(CUT), declaration("inactive")], chart="platform")
+    assert revoking.is_allowed and "not checked as a whole, because it may revoke a token" in str(revoking.warnings)
+    assert announce(cluster, [*objects_of(START), declaration("inactive")], chart="platform").warnings == []
 
 
 def test_tempo_yaml_cannot_pose_as_a_release(cluster):
     secret, config = release_secret([]), as_secret(config_of(replace(START, typo="config")))
     posing = with_metadata(config | {"data": config["data"] | secret["data"]}, name="posing", labels=secret["metadata"]["labels"])
     assert not cluster.write(posing, ["validate"]).is_allowed
-
-
-@pytest.mark.parametrize("name", ["pier-runtime", "pier-config", CONFIRMATIONS])
-def test_a_failed_read_allows_the_release(start, name):
-    cluster = start(OWNERS)
-    cluster.api.faults[name] = [status(500)]
-    assert announce(cluster, objects_of(CUT)).is_allowed
-    assert not announce(cluster, objects_of(CUT)).is_allowed
-
-
-BROKEN = manifest_of(objects_of(replace(START, typo="config")))
-UNKNOWN_FORMATS = {
-    "no Base64": "!", "no gzip": "ZTMwPQ==", "no JSON": packed("{"), "no manifest": packed("[]"),
-    "no YAML": packed(json.dumps({"manifest": BROKEN + "---\n{"})),
-    "a large release": lambda: packed(json.dumps({"manifest": BROKEN, "config": "x" * (8 << 20)})),
-    "a large manifest": lambda: packed(json.dumps({"manifest": BROKEN + "#" * (4 << 20)})),
-    "a repeated ConfigMap": packed(json.dumps({"manifest": BROKEN * 2})),
-    "too many ConfigMaps": packed(json.dumps({"manifest": "".join(BROKEN.replace("pier-", f"pier{number}-") for number in range(5))})),
-    "an alias bomb": packed(json.dumps({"manifest": BROKEN + "---\na0: &a0 x\n" + "".join(
-        f"a{level + 1}: &a{level + 1} [{', '.join([f'*a{level}'] * 9)}]\n" for level in range(12))})),
-}
-
-
-@pytest.mark.parametrize("content", UNKNOWN_FORMATS.values(), ids=UNKNOWN_FORMATS)
-def test_a_release_that_cannot_be_decoded_is_allowed(cluster, content):
-    def is_allowed(text):
-        return cluster.server.post("validate", review(release_secret([]) | {"data": {"release": text}})).review["allowed"]
-
-    assert not is_allowed(packed(json.dumps({"manifest": BROKEN})))
-    assert is_allowed(content() if callable(content) else content)
 
 
 @pytest.mark.parametrize("steps", [round(20_000 * 1.6**power) for power in range(9)])
@@ -262,22 +185,6 @@ def test_only_the_manifests_config_maps_are_quoted(start):
     lines = wait_until(lambda: cluster.server.lines("admission decision"), "the line is written")
     shown = re.sub(r"write-\w+", "", str([answer, answer.annotations, [line["findings"] for line in lines]]))
     assert not re.findall(r"s3cr3t|unseen|471[123]|1130(?:64|88)|113112", shown) and "s3cr3t" not in str(lines)
-
-
-def with_flag(workload, flag):
-    return edited(workload, '"-config.file=/conf/tempo.yaml"', f'"-config.file=/conf/tempo.yaml", "{flag}"')
-
-
-@pytest.mark.parametrize(("stored", "new", "is_refused"), [
-    (START, TO_3, True), (START, replace(START, retention=60), False), (TO_3, replace(TO_3, retention=60), False), (TO_3, START, False)])
-def test_workloads_and_secrets_are_checked_only_in_the_upgrade_to_tempo_3(start, stored, new, is_refused):
-    cluster = start(stored=stored)
-    runtime, config, *workloads = objects_of(new)
-    assert announce(cluster, [runtime, config, *workloads]).is_allowed
-    flagged = announce(cluster, [runtime, config, *(with_flag(one, "-no-such-flag") for one in workloads)])
-    assert ("manifest/would-not-start" in flagged.refusal) == is_refused != flagged.is_allowed
-    in_secret = announce(cluster, [as_secret(config_of(replace(new, typo="config"))), runtime])
-    assert ("in Secret tempo/pier-config" in in_secret.refusal) == is_refused != in_secret.is_allowed
 
 
 def test_a_workload_is_checked_with_a_config_map_of_another_release(cluster):

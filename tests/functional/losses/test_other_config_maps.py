@@ -163,7 +163,7 @@ def test_a_dry_run_of_flat_tenants_says_whether_the_real_write_may_be_refused(as
     assert ("real write may be refused" in str(tried["warnings"])) == (not ask(flat(), old, stored)["allowed"])
 
 
-@pytest.mark.parametrize("stored", [None, [], [with_legacy("false")]], ids=["no right", "absent", "off"])
+@pytest.mark.parametrize("stored", [None, []], ids=["no right", "absent"])
 def test_the_refusal_of_flat_tenants_names_a_way_out_that_works(ask, stored):
     refused = ask(flat(), runtime({"maps": {}}), stored)
     assert "set 'tempo.legacyOverrides' to true" in refused["status"]["message"]

@@ -1,11 +1,13 @@
 """`config/kafka-partitions` reports replicas that leave a partition unread."""
 
 import pytest
+import yaml
 from components import STORAGE, component, found, warnings_of
 from components import cluster as cluster
 from repositories import helmfile, write
 from support.objects import modified, tempo_version, with_spec
 from support.program import run
+from support.sequences.upgrades import with_kafka_readers
 
 PARTITIONS = "config/kafka-partitions"
 
@@ -32,3 +34,11 @@ def test_fewer_live_stores_need_a_step_first(cluster, tmp_path, replicas, warns)
 def test_the_hints_only_ever_add_block_builders(tmp_path):
     assert found(tmp_path, PARTITIONS, scaled(4, 2))[0].endswith("replicas to 4")
     assert "keep every block-builder" in found(tmp_path, PARTITIONS, scaled(2, 4))[0]
+
+
+@pytest.mark.parametrize(("stores", "builders", "exit_code"), [(5, 4, 1), (2, 0, 1), (4, 4, 0), (2, 4, 0), (0, 0, 0)])
+def test_check_fails_for_too_few_block_builders(tmp_path, stores, builders, exit_code):
+    values = scaled(stores, builders)
+    values["releases"][0]["values"].append({"traces": {"otlp": {"grpc": {"enabled": True}}}})
+    write(tmp_path, {"values/helmfile.yaml": values, "rendered/all.yaml": yaml.safe_dump_all(with_kafka_readers([stores], builders))})
+    assert [run("check", tmp_path / folder).returncode for folder in ("values", "rendered")] == [exit_code] * 2

@@ -8,6 +8,8 @@ from support.objects import with_metadata
 
 TAGS = {2: "2.10.8", 3: "3.0.3"}
 CHARTS = {"tempo": "2.2.4", "tempo-distributed": "2.26.2"}
+# With `is_latest`, Tempo 3 comes from today's charts.
+LATEST_TAG, LATEST_CHARTS = "3.1.2", {"tempo": "3.2.2", "tempo-distributed": "4.7.0"}
 RETENTION_FLAGS = {2: "-compactor.compaction.compaction.block-retention", 3: "-backend-worker.compaction.block-retention"}
 
 
@@ -28,6 +30,18 @@ class Values:
     hashes_data: bool = False  # as later releases of tempo-distributed do
     label_of_values: str = ""
     label_of_tool: str = ""  # added after Helm has rendered the chart
+    is_latest: bool = False
+    settings: dict = field(default_factory=dict)  # replace sections of tempo.yaml
+    arguments: tuple = ()  # of every workload
+    probed_port: int | None = None
+
+    @property
+    def has_latest_chart(self):
+        return self.is_latest and self.major == 3
+
+    @property
+    def tag(self):
+        return LATEST_TAG if self.has_latest_chart else TAGS[self.major]
 
 
 def kept_for(days):
@@ -39,7 +53,7 @@ def digest(text):
 
 
 def metadata(name, values):
-    labels = {"name": "tempo", "instance": "pier", "version": TAGS[values.major]}
+    labels = {"name": "tempo", "instance": "pier", "version": values.tag}
     return {"name": name, "labels": {f"app.kubernetes.io/{key}": value for key, value in labels.items()}}
 
 
@@ -65,7 +79,7 @@ def plain_config_of(values):
         tree["compactor"] = kept_for(values.retention)
     else:
         tree["backend_worker"] = kept_for(values.retention) | {"backend_scheduler_addr": "scheduler:9095"}
-    return config_map("pier-config", "tempo.yaml", tree | ({"typo": 1} if values.typo == "config" else {}), values)
+    return config_map("pier-config", "tempo.yaml", tree | values.settings | ({"typo": 1} if values.typo == "config" else {}), values)
 
 
 def rendered_config(values):
@@ -74,9 +88,10 @@ def rendered_config(values):
         return f"  {key}: |\n" + "".join(f"    {line}\n" for line in text.splitlines())
 
     head = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: pier-config\n"
-    labels = f"  labels:\n    helm.sh/chart: {values.chart}-{CHARTS[values.chart]}\n" + "".join(
+    version = (LATEST_CHARTS if values.has_latest_chart else CHARTS)[values.chart]
+    labels = f"  labels:\n    helm.sh/chart: {values.chart}-{version}\n" + "".join(
         f"    app.kubernetes.io/{label}\n"
-        for label in ("name: tempo", "instance: pier", f'version: "{TAGS[values.major]}"', "managed-by: Helm"))
+        for label in ("name: tempo", "instance: pier", f'version: "{values.tag}"', "managed-by: Helm"))
     labels += f"    team: {values.label_of_values}\n" if values.label_of_values else ""
     config = block(*plain_config_of(values)["data"].popitem())
     if values.chart == "tempo":
@@ -95,7 +110,7 @@ def config_maps_of(values):
 
 
 def checksum_of(values):
-    if values.hashes_data:
+    if values.hashes_data or (values.has_latest_chart and values.chart == "tempo-distributed"):
         files = (f"{key}: |\n" + "".join(f"  {line}\n" for line in text.splitlines())
                  for key, text in sorted(config_of(values)["data"].items()))
         return hashlib.sha256("".join(files).removesuffix("\n").encode()).hexdigest()
@@ -107,10 +122,13 @@ def workload_of(target, flags, values):
     mounted = {"conf": files[-1], "runtime-config": files[0]}
     container = {
         "name": "tempo",
-        "image": f"grafana/tempo:{TAGS[values.major]}",
-        "args": [f"-target={target}", "-config.file=/conf/tempo.yaml", *flags, *(["-typo=1"] if values.typo == "flags" else [])],
+        "image": f"grafana/tempo:{values.tag}",
+        "args": [f"-target={target}", "-config.file=/conf/tempo.yaml", *flags, *values.arguments,
+                 *(["-typo=1"] if values.typo == "flags" else [])],
         "volumeMounts": [{"name": name, "mountPath": f"/{name}"} for name in mounted],
     }
+    if values.probed_port:
+        container["readinessProbe"] = {"httpGet": {"path": "/ready", "port": values.probed_port}}
     volumes = [{"name": name, "configMap": {"name": one["metadata"]["name"]}} for name, one in mounted.items()]
     template = {
         "metadata": {"labels": {"target": target}, "annotations": {"checksum/config": checksum_of(values)}},
