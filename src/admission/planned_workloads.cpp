@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <iterator>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -49,6 +50,20 @@ void for_each_workload(const ReleasePlan& plan, const auto& visit) {
   }
 }
 
+// Workloads with the same result get the same verdict on the overrides file.
+std::string how_files_are_read(const Workload& workload) {
+  std::string text = workload.image_version();
+  for (const discovery::Container& container : workload.containers()) {
+    for (const char* flag : {"config.file", "config.expand-env", "config.enable-legacy-overrides"})
+      if (const auto passed = container_spec(container).process.effective_flag(flag))
+        text.append(flag).append("=").append(passed->value).append("\n");
+    for (const discovery::Mount& mount : container_spec(container).mounts)
+      if (!mount.object.empty())
+        text += mount.object + ':' + mount.source + ':' + mount.path + '\n';
+  }
+  return text;
+}
+
 // Checks workloads with the release's Secrets, and one version of its ConfigMaps.
 class ReleaseFiles {
  public:
@@ -61,9 +76,19 @@ class ReleaseFiles {
 
   // The verdict is empty if the budget does not suffice.
   [[nodiscard]] MountedVerdict check(Workload workload) {
+    // The tenants may be thousands, so later readers get an unreadable Secret in their place.
+    std::string& checked_tenants = checked_tenants_[how_files_are_read(workload)];
     for (discovery::Container& container : workload.facts.declared.containers)
-      for (discovery::Mount& mount : container.reader.mounts) redirect_if_planned_secret(mount);
+      for (discovery::Mount& mount : container.reader.mounts)
+        if (!checked_tenants.empty() && parse_config_map_name(mount.object) == checked_tenants)
+          mount.object = "Secret/" + checked_tenants;
+        else
+          redirect_if_planned_secret(mount);
     MountedVerdict verdict = files_.check_workload_with_config_maps(workload, plan_.budget);
+    if (const auto tenants = verdict.files.find("overrides");
+        tenants != verdict.files.end() &&
+        tenants->second.config_map != verdict.tempo_config_map_name)
+      checked_tenants = tenants->second.config_map;
     // Helm keeps the keys that a controller has added to a Secret.
     std::erase_if(verdict.fatal_findings, [](const MountedFinding& finding) {
       return finding.is_in_secret() && finding.code == code::scan_missing_file.code;
@@ -85,6 +110,7 @@ class ReleaseFiles {
       .request = plan_.question.request, .now = plan_.question.now, .fetched = fetched_};
   const Rollout rollout_{.policy = plan_.policy, .question = question_, .rule = {}};
   MountedFiles files_{rollout_};
+  std::map<std::string, std::string> checked_tenants_;  // The keys are from how_files_are_read().
 };
 
 // Lines are not compared, because an edit moves them. The stored Secret cannot be read, so only a

@@ -222,7 +222,7 @@ class Rehearsal {
       result = check(replaced);
       for (policy::Finding& finding : result.findings)
         end_hint_with(finding.what, "it was compared with ConfigMap " + in_quotes(replaced.name()) +
-                                        ", so delete that if Helm has only kept it");
+                                        "; if Helm has kept that from an earlier move, delete it");
     }
     add_if_refused(secret.object, std::move(result));
   }

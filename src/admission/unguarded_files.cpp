@@ -50,13 +50,13 @@ void report_file_no_longer_checked(Rollout& rollout, std::string_view role,
               {policy::Evidence::workload});
 }
 
-// The webhook may not read a Secret, and a new object has no stored version. So no review compares
-// the two files if tempo.yaml moves "into" or "out of" a Secret.
+// The webhook may not read a Secret, and a new object has no stored version. So only the review
+// of a whole release notices a loss if tempo.yaml moves "into" or "out of" a Secret.
 void warn_of_uncompared_move(Rollout& rollout, const std::string& direction) {
   if (auto loss = policy::make_possible_loss_finding(
           rollout.policy, rollout.request.namespace_name, rollout.question.now,
-          "tempo.yaml moves " + direction + " a Secret, and was not compared with the old file",
-          "make sure that it has the same retention and storage"))
+          "tempo.yaml moves " + direction + " a Secret, so the workload cannot be compared",
+          "unless its Helm release was checked as a whole, compare the retention and storage"))
     rollout.add(pod_template_field, std::move(loss->finding), loss->handling);
 }
 

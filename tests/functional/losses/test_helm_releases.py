@@ -93,8 +93,8 @@ def test_a_config_map_that_helm_will_not_write_is_skipped(start):
 def test_a_key_that_was_added_by_hand_exempts_only_its_config_map(cluster):
     runtime = runtime_of(START)
     cluster.store(runtime | {"data": runtime["data"] | {"notes.txt": "by hand"}})
-    assert announce(cluster, objects_of(replace(START, typo="tenants"))).is_allowed
-    refusal = announce(cluster, objects_of(replace(CUT, typo="tenants"))).refusal
+    assert announce(cluster, objects_of(replace(START, tenants={"billing": 9}))).is_allowed
+    refusal = announce(cluster, objects_of(replace(CUT, tenants={"billing": 9}))).refusal
     assert "pier-config" in refusal and "ConfigMap tempo/pier-runtime" not in refusal
 
 

@@ -52,7 +52,7 @@ def test_the_config_map_of_another_release_is_not_compared(cluster):
 def test_the_refusal_advises_deleting_a_config_map_that_helm_has_kept(cluster):
     install(cluster, objects_of(KEPT))
     later = in_secret(replace(KEPT, retention=11))
-    assert re.search(r"ConfigMap 'pier-config', so delete that", announce(cluster, later).refusal)
+    assert re.search(r"with ConfigMap 'pier-config'.*delete it", announce(cluster, later).refusal)
     del cluster.stored["pier-config"]
     assert announce(cluster, later).is_allowed
 

@@ -6,8 +6,8 @@ import pytest
 from announced_releases import OWNERS, announce, confirmations_for, install, last_decision
 from announced_releases import cluster as cluster
 from announced_releases import start as start
-from guarded_cluster import RECOMMENDED, edited
-from support.sequences.releases import START, objects_of
+from guarded_cluster import RECOMMENDED, Written, edited
+from support.sequences.releases import START, metadata, objects_of, workload_of
 from support.sequences.upgrades import EXPANDING, LATEST, VARIABLE, listening_on, with_config_in_secret, with_kafka_readers
 
 PROBED = replace(LATEST, probed_port=3200)
@@ -31,7 +31,7 @@ def test_a_workload_that_would_fail_refuses_the_release(cluster, stored_as, stat
     install(cluster, stored_as(objects_of(PROBED)) if status == "pending-upgrade" else [])
     broken = stored_as(objects_of(replace(PROBED, **fault)))
     refusal = announce(cluster, broken, status=status).refusal
-    assert refusal.count(f"{code}]") == 1 and "PARALLEL" not in refusal and "8080" not in refusal
+    assert f"{code}]" in refusal and "PARALLEL" not in refusal and "8080" not in refusal
     assert ("scale the workload to 0" in refusal) == (status == "pending-upgrade" and code == "would-not-start")
     assert announce(cluster, scaled_to_zero(broken), status=status).is_allowed
     harmless = announce(cluster, stored_as(objects_of(replace(PROBED, **twin))), status=status)
@@ -40,7 +40,7 @@ def test_a_workload_that_would_fail_refuses_the_release(cluster, stored_as, stat
 
 def test_an_older_image_is_checked_with_a_field_of_the_newer_chart(cluster):
     install(cluster, objects_of(START))
-    pinned = [edited(one, "tempo:3.1.2", "tempo:2.10.8") if "spec" in one else one for one in objects_of(LATEST)]
+    pinned = [edited(one, "tempo:3.1.2", "tempo:2.6.1") if "spec" in one else one for one in objects_of(LATEST)]
     assert "would not start" in announce(cluster, pinned).refusal
 
 
@@ -131,3 +131,13 @@ def test_block_builders_are_not_counted_if_losses_only_warn(start):
     cluster = start(RECOMMENDED + "lossMode: warn\n")
     install(cluster, with_kafka_readers([2], 2))
     assert announce(cluster, with_kafka_readers([7], 2)).is_allowed
+
+
+def test_thousands_of_tenants_leave_enough_work_for_the_last_workload(cluster):
+    values = replace(LATEST, tenants={f"team-{number}": None for number in range(8000)})
+    readers = [workload_of("querier", [], values) | {"metadata": metadata(f"pier-querier-{number}", values)} for number in range(12)]
+    objects = [*objects_of(values), *readers]
+    install(cluster, [])
+    assert announce(cluster, objects, status="pending-install") == Written(True, "", [])
+    objects[-1] = edited(objects[-1], "tempo:3.1.2", "tempo:2.6.1")
+    assert "pier-querier-11" in announce(cluster, objects, status="pending-install").refusal

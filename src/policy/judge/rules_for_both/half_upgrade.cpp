@@ -89,7 +89,7 @@ std::optional<Finding> check_tenants_of_upgrade(const CheckedFiles& checked) {
       "Tempo 3 would not start with this file and the tenants in " +
           in_quotes(review.neighbour->name) + (is_flat ? ", which have the legacy format" : ""),
       std::string(is_flat ? "set overrides.enable_legacy_overrides to true, or " : "") +
-          "first store the tenants as tempo-admission check --upgrade 3.0 --fix writes them");
+          "first store the tenants as check --fix --tempo-version 3.0 writes them");
   return Finding{.rule = config_map->rule.name,
                  .mode = config_map->rule.mode,
                  .key = config_map->rule.keys.front(),

@@ -123,7 +123,8 @@ void check_plain_sasl(StartReport& report) {
   const auto& reading = report.reading();
   constexpr std::string_view mechanism = "ingest.kafka.sasl_mechanism";
   if (!is_one_of(reading.text(mechanism), {"", "PLAIN"}) || is_left_to_flag(mechanism, reading) ||
-      reading.text(user).empty() == reading.text(password).empty())
+      reading.text(user).empty() == reading.text(password).empty() ||
+      is_left_to_flag(reading.text(user).empty() ? user : password, reading))
     return;
   report_at_either_field(
       user, password,

@@ -48,7 +48,10 @@ bool is_flag_set_in_all_relevant_containers(const FieldFlag& row, const ConfigRe
 }  // namespace
 
 bool is_left_to_flag(std::string_view field, const ConfigReading& reading) {
-  if (reading.settings().containers.empty()) return false;
+  // tempo-distributed passes the credentials of an `existingSecret` for Kafka as flags.
+  if (reading.settings().containers.empty())
+    return reading.settings().is_distributed && field.starts_with("ingest.kafka.sasl_") &&
+           !field.ends_with("_mechanism");
   // The flag for `ingest.kafka.a_b` is -ingest.a-b. Only the distributor's flags matter, because
   // the startup rules check only its Kafka client.
   if (constexpr std::string_view kafka = "ingest.kafka."; field.starts_with(kafka)) {
