@@ -21,12 +21,13 @@ struct KnownPrefix {
   std::size_t shortest_rest;  // so that a name with the same prefix does not count
 };
 
-// As documented by the issuers for secret scanners.
+// As documented by the issuers for secret scanners. A length counts only up to a token's next dot,
+// so that of "eyJ" comes from the shortest header of a JWT, {"alg":"none"}.
 constexpr std::array<KnownPrefix, 24> known_prefixes = {
     {{"glc_", 16},    {"glsa_", 16}, {"ghp_", 16},        {"gho_", 16},   {"ghu_", 16},
      {"ghs_", 16},    {"ghr_", 16},  {"github_pat_", 16}, {"glpat-", 16}, {"xoxb-", 10},
      {"xoxp-", 10},   {"xoxa-", 10}, {"AKIA", 16},        {"ASIA", 16},   {"AIza", 30},
-     {"eyJ", 17},     {"hvs.", 16},  {"hvb.", 16},        {"npm_", 16},   {"pypi-", 16},
+     {"eyJ", 16},     {"hvs.", 16},  {"hvb.", 16},        {"npm_", 16},   {"pypi-", 16},
      {"dop_v1_", 16}, {"sk-", 24},   {"sk_live_", 16},    {"SG.", 20}}};
 
 struct CredentialWord {
@@ -141,12 +142,16 @@ constexpr ByteSet starts_of_prefixes = [] {
   return starts;
 }();
 
-bool has_known_prefix(std::string_view word) {
-  if (word.size() < shortest_with_prefix || !starts_of_prefixes.contains(word.front()))
+// Whether the text starts with a token. It may be a path, whose later keys do not add to the
+// token's length, although the prefix itself may end with a dot.
+bool has_known_prefix(std::string_view text) {
+  if (text.size() < shortest_with_prefix || !starts_of_prefixes.contains(text.front()))
     return false;
   return std::any_of(known_prefixes.begin(), known_prefixes.end(), [&](const KnownPrefix& known) {
-    return word.starts_with(known.prefix) &&
-           word.size() >= known.prefix.size() + known.shortest_rest;
+    if (!text.starts_with(known.prefix)) return false;
+    const auto rest = text.substr(known.prefix.size(), known.shortest_rest);
+    return rest.size() == known.shortest_rest &&
+           std::ranges::none_of(rest, [](char c) { return c == '.' || is_separator(c); });
   });
 }
 
@@ -262,17 +267,10 @@ std::optional<std::size_t> find_certain_word(std::string_view text) {
   return find_word(text, has_known_prefix);
 }
 
-// Finds a token that is a key in a path, as in "tenant.glc_...". Later keys do not add to its
-// length, but the prefix itself may end with a dot.
+// Finds a token that is a later key in a path, as in "tenant.glc_...".
 std::optional<std::size_t> find_token_in_path(std::string_view text) {
-  constexpr std::size_t longest_prefix_with_dot = 4;
-  for (auto dot = text.find('.'); dot != text.npos; dot = text.find('.', dot + 1)) {
-    auto rest = text.substr(dot + 1);
-    if (rest.size() < shortest_with_prefix) break;
-    if (!starts_of_prefixes.contains(rest.front())) continue;
-    rest = rest.substr(0, rest.find('.', longest_prefix_with_dot));
-    if (has_known_prefix(take_word(rest))) return dot + 1;
-  }
+  for (auto dot = text.find('.'); dot != text.npos; dot = text.find('.', dot + 1))
+    if (has_known_prefix(text.substr(dot + 1))) return dot + 1;
   return std::nullopt;
 }
 

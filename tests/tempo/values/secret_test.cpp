@@ -174,6 +174,26 @@ TEST(WithoutCredentials, RedactsATokenAtAnyDepthOfAPath) {
   EXPECT_EQ(without_credentials(short_key), short_key);
 }
 
+TEST(WithoutCredentials, LeavesAPathWhoseFirstKeyOnlyStartsLikeAToken) {
+  for (const std::string tenant : {"ASIA", "ASIA-east", "npm_x", "sk-a", "pypi-mirror", "eyJ"})
+    for (const std::string before : {"", "overrides.", "unknown field "}) {
+      const std::string text = before + tenant + ".ingestion.rate_limit_bytes";
+      EXPECT_EQ(without_credentials(text), text);
+      EXPECT_TRUE(may_repeat(text)) << text;
+    }
+}
+
+TEST(WithoutCredentials, RedactsAllOfATokenThatHasDots) {
+  // The first is a JWT with the shortest possible header, {"alg":"none"}.
+  for (const std::string token :
+       {"eyJhbGciOiJub25lIn0.eyJzdWIiOiJhIn0.", "eyJhbGciOiJIUzI1NiJ9.e30.c2lnbmF0dXJl",
+        "SG.AbCdEfGh1234567890abcd.c2lnbmF0dXJl", "hvs.AbCdEfGh1234567890abcdef.Ab1cD"}) {
+    EXPECT_TRUE(looks_like_secret(token)) << token;
+    for (const std::string before : {"", "overrides.", "the key "})
+      EXPECT_EQ(without_credentials(before + token), before + "<redacted>") << token;
+  }
+}
+
 TEST(MayRepeat, IsFalseForWhatLooksLikeACredentialAndForWhatIsOne) {
   EXPECT_TRUE(may_repeat("team-a"));
   EXPECT_FALSE(may_repeat("password:hunter2"));
