@@ -66,13 +66,17 @@ object.metadata.?ownerReferences.orValue([]).exists(r,
 request.namespace{{ include "tempo-admission.matchesOneOf" . }}
 {{- end }}
 
-{{/* Takes a list of globs. A dot matches only a dot. */}}
+{{/*
+Takes a list of globs. A dot matches only a dot. The writer must also be allowed to read the namespace's ConfigMaps, because a verdict
+reveals what is in them.
+*/}}
 {{- define "tempo-admission.isListedRelease" -}}
 {{- $patterns := list }}
 {{- range toStrings . }}
 {{- $patterns = append $patterns (regexReplaceAll "[^-A-Za-z0-9*.]" . "?" | replace "." "[.]" | replace "?" "." | replace "*" ".*") }}
 {{- end }}
-{{- join "|" $patterns | printf "object.metadata.?labels[?'name'].orValue('').matches('^(%s)$')" }}
+{{- join "|" $patterns | printf "object.metadata.?labels[?'name'].orValue('').matches('^(%s)$')" }} &&
+authorizer.group('').resource('configmaps').namespace(request.namespace).check('get').allowed()
 {{- end }}
 
 {{/*

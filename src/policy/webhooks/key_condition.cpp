@@ -165,9 +165,13 @@ MatchCondition namespace_condition(const std::vector<std::string>& globs) {
   return {"is-in-the-namespace", "request.namespace" + matches_one_of(globs)};
 }
 
+// The API server evaluates every condition of a webhook. Only `&&` spares it the authorization of
+// unrelated releases.
 MatchCondition release_condition(const std::vector<std::string>& globs) {
   return {"is-a-listed-release",
-          "object.metadata.?labels[?'name'].orValue('')" + matches_one_of(globs, "[.]")};
+          "object.metadata.?labels[?'name'].orValue('')" + matches_one_of(globs, "[.]") +
+              " &&\nauthorizer.group('').resource('configmaps').namespace(request.namespace)"
+              ".check('get').allowed()"};
 }
 
 MatchCondition change_condition() {

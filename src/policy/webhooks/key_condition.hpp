@@ -38,7 +38,8 @@ using DataKeys = std::set<std::string, std::less<>>;
 [[nodiscard]] MatchCondition name_condition(std::string_view resource,
                                             const std::vector<std::string>& globs);
 [[nodiscard]] MatchCondition namespace_condition(const std::vector<std::string>& globs);
-// The new Secret holds a Helm release with one of these names. A dot matches only a dot.
+// The new Secret holds a Helm release with one of these names, in which a dot matches only a dot.
+// Its writer may also read the namespace's ConfigMaps, because a verdict reveals what is in them.
 [[nodiscard]] MatchCondition release_condition(const std::vector<std::string>& globs);
 // The write creates or deletes the object, or changes anything that a rule can refuse. It is false
 // for an unchanged apply and for the removal of a finalizer or an owner.
