@@ -10,7 +10,7 @@ mode: audit
 failurePolicy: auto
 # -- Where `Fail` applies, also refuse new Tempo workloads, and changes of their `tempo.yaml` checksum, while the webhook is down.
 # This [keeps an upgrade from being half applied](../../docs/enforcing.md#while-the-webhook-is-down). Scaling, restarts and deletions are
-# still allowed
+# still allowed. On [k3s and RKE2](../../docs/production.md#k3s-and-rke2), it also delays every upgrade of a HelmChart of Tempo
 rolloutsFailClosed: true
 # -- Seconds that the API server waits for the webhook. The chart caps this at 15 for validating webhooks that fail open, and at 3 for
 # mutating webhooks. Together with the CPU request, it determines [how many simultaneous rollouts can be

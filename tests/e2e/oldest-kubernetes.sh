@@ -15,4 +15,4 @@ mkdir -p .cache
 "$environment/bin/kube-apiserver" --version
 KUBEBUILDER_ASSETS=$environment/bin exec ./run.sh "$program" \
     test_{chart_release,chart_policy_check,tutorial,audit_to_enforce,default_protection,whole_releases,provision_gateway}.py \
-    test_{match_conditions,releases_sent,secrets_sent,unchanged_writes,guarded_by_name,many_rules}.py
+    test_{match_conditions,releases_sent,k3s_upgrades,secrets_sent,unchanged_writes,guarded_by_name,many_rules}.py

@@ -13,7 +13,8 @@ from harness.tools import binary, tool
 
 HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\n"
 OWN_RULE = "tenants: [{name: a, selector: {matchLabels: {a: b}}, key: a.yaml, format: overrides, mode: enforce}]\n"
-CLOSED = {f"{name}{twin}" for name in ("overrides", "config", "config-secrets", "rollouts") for twin in ("", "-by-chart")} | {"tenants"}
+CLOSED = {f"{name}{twin}" for name in ("overrides", "config", "config-secrets", "rollouts") for twin in ("", "-by-chart")}
+CLOSED |= {"tenants", "k3s-upgrades"}
 
 
 def enforcing(**values):
@@ -73,13 +74,21 @@ def test_a_handwritten_webhook_for_workloads_needs_no_conditions(own_webhooks):
 
 
 @pytest.mark.parametrize(("values", "opened"), [
-    ({"failurePolicy": "Ignore"}, ""), ({"rolloutsFailClosed": False}, "rollouts"), ({"policy": {"workloadMode": "warn"}}, "rollouts"),
+    ({"failurePolicy": "Ignore"}, ""), ({"rolloutsFailClosed": False}, ("rollouts", "k3s")),
+    ({"policy": {"workloadMode": "warn"}}, "rollouts"), ({"readConfigMaps": {"enabled": False}}, "k3s"),
+    ({"policy": {"workloadMode": "warn", "lossMode": "enforce", "configs": [{"name": "config", "mode": "warn"}],
+                 "tenants": [{"name": name, "mode": "warn"} for name in ("overrides", "declared-tenants")]}}, ""),
     ({"policy": {"configs": [{"name": "config", "mode": "warn"}]}}, "config"),
-    ({"policy": {"configs": [{"name": "config", "secrets": False}]}}, "config-secrets")], ids=str)
+    ({"policy": {"configs": [{"name": "config", "secrets": False}]}}, ("config-secrets", "k3s"))], ids=str)
 def test_what_is_relaxed_fails_open(values, opened):
     left = {name for name in CLOSED if not name.startswith(opened)}
     assert closed(*enforcing(**values)) == left
-    assert ("have a new checksum" in notes(*enforcing(**values))) == ("rollouts" in left)
+    said = notes(*enforcing(**values), "--api-versions=helm.cattle.io/v1")
+    assert ("have a new checksum" in said, "HelmChart" in said) == ("rollouts" in left, "k3s-upgrades" in left)
+
+
+def test_the_notes_mention_k3s_only_in_such_a_cluster():
+    assert "HelmChart" not in notes(*enforcing())
 
 
 @pytest.mark.parametrize("helm", ["helm", "helm4"])

@@ -44,6 +44,11 @@ the policy exempts namespaces by a pattern
 {{- end }}
 {{- end }}
 
+{{/* Not empty if upgrades by k3s fail closed. They do not where an outage blocks no other write, and so cannot fail a release. */}}
+{{- define "tempo-admission.closesK3sUpgrades" -}}
+{{- if and .Values.rolloutsFailClosed (include "tempo-admission.sendsReleases" .) (include "tempo-admission.blockedByOutage" .) }}closed{{ end }}
+{{- end }}
+
 {{/* The writes that an outage blocks, in the words of the notes; empty if it blocks none. */}}
 {{- define "tempo-admission.blockedByOutage" -}}
 {{- $blocked := list }}

@@ -186,6 +186,8 @@ for a validating webhook that fails open: any longer wait would fail the write a
 {{- range .webhooks }}
 {{- if and $values.rolloutsFailClosed (has .name (list "workloads.tempo-admission.io" "workloads-by-chart.tempo-admission.io")) }}
 {{- $webhooks = concat $webhooks (include "tempo-admission.splitByNewConfig" (list $.root .) | fromYamlArray) }}
+{{- else if and $values.rolloutsFailClosed (eq .name "releases.tempo-admission.io") }}
+{{- $webhooks = concat $webhooks (include "tempo-admission.splitByK3sUpgrade" (list $.root .) | fromYamlArray) }}
 {{- else }}
 {{- $webhooks = append $webhooks (deepCopy .) }}
 {{- end }}
@@ -194,7 +196,7 @@ for a validating webhook that fails open: any longer wait would fail the write a
 {{- if eq $failurePolicy "Ignore" }}
 {{- $_ := set . "failurePolicy" "Ignore" }}
 {{- end }}
-{{- if and (eq .name "releases.tempo-admission.io") (not (include "tempo-admission.sendsReleases" $.root)) }}
+{{- if and (has .name (list "releases.tempo-admission.io" "k3s-upgrades.tempo-admission.io")) (not (include "tempo-admission.sendsReleases" $.root)) }}
 {{- $_ := unset . "rules" }}
 {{- end }}
 {{- if ($values.events).enabled }}
@@ -279,6 +281,33 @@ with a tempo.yaml: a creation, or a new checksum. Takes [root, webhook].
 {{- end }}
 {{- $_ = set $rollouts "matchConditions" (append $conditions (dict "name" "new-config" "expression" $newConfig)) }}
 {{- list $sameConfig $rollouts | toYaml }}
+{{- end }}
+
+{{/*
+Makes two webhooks of the one for releases, and each release goes to one of them. The second can fail closed, and gets the upgrades that
+the Job of a k3s HelmChart starts. An upgrade that starts in an outage fails halfway, and by default that Job then uninstalls the release.
+Takes [root, webhook].
+
+The Job runs as the service account helm-RELEASE (pkg/controllers/chart/chart.go in k3s-io/helm-controller). A condition cannot see a
+release's chart, so the releases that revoke tokens or repair the webhook are recognized by their names.
+*/}}
+{{- define "tempo-admission.splitByK3sUpgrade" -}}
+{{- $root := first . }}
+{{- $webhook := last . }}
+{{- $k3sUpgrade := printf `object.metadata.?labels[?'status'].orValue('') == 'pending-upgrade' &&
+[object.metadata.?labels[?'name'].orValue('')].exists(release,
+  request.userInfo.?username.orValue('').startsWith('system:serviceaccount:') &&
+  request.userInfo.username.endsWith(':helm-' + release) &&
+  !release.matches('(^|-)(tenants|tempo-admission)(-|$)') &&
+  !(release == '%s' && request.namespace == '%s'))` $root.Release.Name $root.Release.Namespace }}
+{{- $conditions := $webhook.matchConditions | default list }}
+{{- $others := deepCopy $webhook }}
+{{- $_ := set $others "matchConditions" (append $conditions (dict "name" "is-no-k3s-upgrade" "expression" (printf "!(%s)" $k3sUpgrade))) }}
+{{- $upgrades := deepCopy $webhook }}
+{{- $_ = set $upgrades "name" "k3s-upgrades.tempo-admission.io" }}
+{{- $_ = set $upgrades "failurePolicy" (ternary "Ignore" "Fail" (include "tempo-admission.closesK3sUpgrades" $root | empty)) }}
+{{- $_ = set $upgrades "matchConditions" (append $conditions (dict "name" "is-a-k3s-upgrade" "expression" $k3sUpgrade)) }}
+{{- list $others $upgrades | toYaml }}
 {{- end }}
 
 {{/*

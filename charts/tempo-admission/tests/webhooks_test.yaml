@@ -19,3 +19,11 @@ tests:
     webhookAnnotations: {admissions.enforcer/disabled: ""}
   asserts:
   - equal: {path: metadata.annotations, value: {service.beta.openshift.io/inject-cabundle: "true"}}
+
+- it: never delays an upgrade of its own release by k3s, which may be stored outside the webhook's namespace
+  set: {mode: enforce, namespaceOverride: elsewhere}
+  documentSelector: {path: kind, value: ValidatingWebhookConfiguration}
+  asserts:
+  - matchRegex:
+      path: webhooks[?(@.name == "k3s-upgrades.tempo-admission.io")].matchConditions[1].expression
+      pattern: '!\(release == .guard. && request\.namespace == .platform.\)'

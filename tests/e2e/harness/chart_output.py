@@ -14,7 +14,7 @@ CONFIGURATIONS = ["MutatingWebhookConfiguration", "ValidatingWebhookConfiguratio
 KUBERNETES = ["--kube-version", "1.34"]  # without one, a Helm that `go build` made believes in 1.20
 GIVEN = ["--set", "certificates.source=secret", "--set", "certificates.secret.name=given",
          "--set", "certificates.secret.caBundle=-----BEGIN CERTIFICATE-----"]
-# Only the chart splits the webhooks for workloads, so that one half can fail closed.
+# Only the chart splits the webhooks for workloads and for releases, so that one half can fail closed.
 AS_PRINTED = ["--set", "rolloutsFailClosed=false"]
 
 
