@@ -24,11 +24,15 @@
 #include "check/resolve/parts.hpp"
 #include "check/resolve/resolve.hpp"
 #include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
@@ -97,6 +101,19 @@ Checks make_fix_callbacks(const policy::Policy& policy, const CheckOptions& opti
                                  resolve_all(policy, options, after).parts);
   };
   return {.check = check, .loses_traces = loses_traces};
+}
+
+void add_installation_finding(const policy::Policy& policy, const CheckOptions& options,
+                              InstallationFinding finding, CheckReport& report) {
+  auto& [place, diagnostic, tempo] = finding;
+  const Position position = diagnostic.position = {place.line, 1};
+  const std::string& namespace_name = place.namespace_name;
+  const policy::FindingCollector collector(policy.model(), options.now);
+  collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(diagnostic)},
+                 .in_file = position,
+                 .installations = {tempo.text()}},
+                report.results.emplace_back(make_empty_file_result(
+                    place, namespace_name.empty() ? options.namespace_name : namespace_name)));
 }
 
 }  // namespace
@@ -168,23 +185,34 @@ CheckReport check_links(const policy::Policy& policy, const CheckOptions& option
   return report;
 }
 
+void check_failure_policies(const policy::Policy& policy, const CheckOptions& options,
+                            std::span<const discovery::Installation> installations,
+                            CheckReport& report) {
+  std::set<std::string> reported;  // Several overlays may deploy one object.
+  for (const discovery::Installation& installation : installations) {
+    if (!installation.reinstalled_by) continue;
+    Place place = *installation.reinstalled_by;
+    if (!reported.insert(place.text()).second) continue;
+    // A HelmChart is usually in kube-system, but a suppression names Tempo's namespace.
+    if (installation.recipe) place.namespace_name = installation.recipe->namespace_name;
+    const Diagnostic problem = diagnostic(
+        code::manifest_reinstalled_on_failure, {},
+        "k3s uninstalls this release if an upgrade fails, for example because the webhook refuses "
+        "one of its objects",
+        "set spec.failurePolicy to 'retry' here, or to 'abort' before helm-controller 0.17.6");
+    add_installation_finding(policy, options, {place, problem, installation.place}, report);
+  }
+}
+
 void check_installations(const policy::Policy& policy, const CheckOptions& options,
                          std::vector<ResolvedInstallation> parts, CheckReport& report) {
-  const policy::FindingCollector collector(policy.model(), options.now);
   const ResolvedInstallations installations =
       merge_partial_installations(policy, options.tempo, std::move(parts));
   auto findings = check_provisioning(policy, options, installations);
   std::ranges::move(find_storage_conflicts(policy, options, installations.tempos),
                     std::back_inserter(findings));
-  for (auto& [place, diagnostic, tempo] : findings) {
-    const Position position = diagnostic.position = {place.line, 1};
-    const std::string& namespace_name = place.namespace_name;
-    collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(diagnostic)},
-                   .in_file = position,
-                   .installations = {tempo.text()}},
-                  report.results.emplace_back(make_empty_file_result(
-                      place, namespace_name.empty() ? options.namespace_name : namespace_name)));
-  }
+  for (InstallationFinding& finding : findings)
+    add_installation_finding(policy, options, std::move(finding), report);
 }
 
 }  // namespace tempo_admission::check

@@ -157,6 +157,7 @@ Diagnostics diagnostics_found(const FindingExample& example) {
                                .of_releases = run.exposed_services});
   for (CheckResult& result : check_links(loaded->policy, how, links).results)
     report.results.push_back(std::move(result));
+  check_failure_policies(loaded->policy, how, installations.survey().installations, report);
   check_installations(loaded->policy, how,
                       resolve_all(loaded->policy, how, {{"example", text}}).parts, report);
   Diagnostics all;

@@ -568,6 +568,8 @@ FINDING(manifest_team_without_rate, "manifest/team-without-rate", warning,
 FINDING(manifest_no_retry_hint, "manifest/no-retry-hint", warning,
         "a declared tenant whose entry turns Tempo's retry hint off by omitting it",
         .may_have_tenant = true)
+FINDING(manifest_reinstalled_on_failure, "manifest/reinstalled-on-failure", warning,
+        "`check`: a HelmChart that k3s or RKE2 uninstalls after a failed upgrade")
 FINDING(manifest_config_not_stored, "manifest/config-not-stored", error,
         "a workload whose checksum is that of a `tempo.yaml` which is not stored")
 FINDING(manifest_leaves_policy, "manifest/leaves-policy", warning,

@@ -58,6 +58,11 @@ struct LinkSources {
 [[nodiscard]] CheckReport check_links(const policy::Policy& policy, const CheckOptions& options,
                                       std::span<const discovery::Link> links);
 
+// Adds a warning to `report` for each object that makes k3s uninstall a release that has failed.
+void check_failure_policies(const policy::Policy& policy, const CheckOptions& options,
+                            std::span<const discovery::Installation> installations,
+                            CheckReport& report);
+
 // Runs the checks that need all files of an installation at once, and adds their findings to
 // `report`. They find declared tokens and tenant limits that cannot take effect, and installations
 // that delete each other's traces. `parts` must combine the `CheckRun::parts` of all earlier runs.

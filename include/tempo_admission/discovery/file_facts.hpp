@@ -72,6 +72,7 @@ struct ReleaseReference {
   bool has_tempo_values = false;  // the inline values have Tempo-specific keys
   std::string release_name = {};  // Helm's release name, if set separately from `name`
   std::string target_namespace = {};
+  std::string failure_policy = {};  // k3s's setting or its default; empty if a patch leaves it out
 };
 
 // An object that specifies a chart or chart repository for releases, such as Flux's OCIRepository.

@@ -199,6 +199,8 @@ struct Installation {
   // if the Secret is among the files.
   std::string storage_secret = {};
   std::map<std::string, std::string> storage_data = {};
+  // The HelmChart or HelmChartConfig that makes k3s uninstall the release after a failed upgrade.
+  std::optional<Place> reinstalled_by = {};
 };
 
 }  // namespace tempo_admission::discovery

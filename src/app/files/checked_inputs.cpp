@@ -94,6 +94,7 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
                                       .external_references = plan.surroundings,
                                       .of_releases = release_services});
   check::CheckReport report = check::check_links(policy, command.options, links);
+  check::check_failure_policies(policy, command.options, plan.installations, report);
   check::check_installations(policy, command.options, std::move(parts), report);
   return {in_users_files(std::move(report), inputs),
           count_files_with_tempo_addresses(inputs, links)};

@@ -227,6 +227,10 @@ class ReleaseResolver {
       installed_.insert(config);
       add_layers(*config, {}, origin, draft);
     }
+    const ReleaseReference& deciding =
+        config != nullptr && !config->failure_policy.empty() ? *config : reference;
+    if (deciding.failure_policy == "reinstall")
+      draft.installation.reinstalled_by = deciding.origin.place;
     const Installation& installation = draft.installation;
     if (draft.is_tempo && !installation.needs_rendering)
       record_values_directories(installation, reference);

@@ -223,6 +223,14 @@ class HelmReleaseFinder {
          std::ranges::max_element(gaps, {}, &Gap::kind)->kind});
   }
 
+  // A HelmChartConfig has a default too. From helm-controller 0.16.12 to 0.17.11, the API server
+  // fills it in, and it then overrides the HelmChart's setting.
+  [[nodiscard]] std::string k3s_failure_policy_of(const Value& spec) const {
+    if (!text_at(*object_.tree, "apiVersion").starts_with("helm.cattle.io/")) return {};
+    const bool has_default = object_.kind == "HelmChartConfig" || !text_at(spec, "chart").empty();
+    return text_at_or(spec, "failurePolicy", has_default ? "reinstall" : "");
+  }
+
   void add_release(const Value& mapping, const ReleaseSchema& schema) {
     if (text_at(mapping, "installed") == "false") return;
     ReleaseReference release{.tool = schema.tool,
@@ -236,6 +244,7 @@ class HelmReleaseFinder {
         expanded_text_at(*object_.tree, object_.is_application_set_element
                                             ? "spec.template.spec.destination.namespace"
                                             : "spec.destination.namespace");
+    if (schema.tool == Tool::k3s) release.failure_policy = k3s_failure_policy_of(mapping);
     report_unsupported_release_keys(mapping, schema, release.origin);
     for (const auto& [path, word] : schema.outer_settings)
       if (const Value* setting = find_optional_path(*object_.tree, path);

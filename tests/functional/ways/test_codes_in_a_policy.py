@@ -6,7 +6,7 @@ import re
 import pytest
 from fake_api_server import FakeApiServer
 from generated_values import LIMITS, S3, findings_in, with_key
-from repositories import FLAG, an_object, config_map, container, deployment, text, write
+from repositories import FLAG, an_object, config_map, container, deployment, k3s, text, write
 from stored_objects import TEMPO, monitor, querier
 from support.program import ROOT, run
 from teams import FLAWS, USER_OVERRIDES, releases, stack_with_limits_by_name
@@ -72,6 +72,7 @@ CHECKED = {
     "manifest/scrape-fails": manifests(config_map({"main.yaml": text(STORAGE)}), with_key(
         deployment(), "spec.template.metadata", {"annotations": {"prometheus.io/scrape": "true", "prometheus.io/port": "81"}})),
     "manifest/shared-storage": manifests(*on_one_bucket("long", "900h"), *on_one_bucket("short", "90h")),
+    "manifest/reinstalled-on-failure": manifests(k3s(failurePolicy="reinstall")),
     "manifest/tenant-name": manifests(stack_with_limits_by_name()),
     **{code: manifests(*releases(changes)) for code, changes in FLAWS.items()},
     "manifest/user-configurable-limit": manifests(*releases(USER_OVERRIDES)),
