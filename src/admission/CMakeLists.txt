@@ -7,6 +7,7 @@ add_room(admission
     kinds.cpp
     manifest.cpp
     mounted_files.cpp
+    moved_config.cpp
     operator_resource.cpp
     parsing_cost.cpp
     planned_workloads.cpp

@@ -15,6 +15,7 @@
 #include "admission/helm_release.hpp"
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"
+#include "admission/release_plan.hpp"
 #include "admission/rollout.hpp"
 #include "admission/running_pods.hpp"
 #include "admission/written_config_map.hpp"

@@ -1,34 +1,17 @@
 // Checks the workloads of a Helm release with the files that the release will store.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "admission/helm_release.hpp"
-#include "tempo_admission/base/effort.hpp"
+#include "admission/release_plan.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/fetched.hpp"
-#include "tempo_admission/policy/policy.hpp"
-#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::admission {
-
-// Each Secret and workload is charged this much for the work that its check does not count.
-inline constexpr std::uint64_t steps_per_planned_object = 50'000;
-// Once a refusal lists this many objects, no more Secrets or workloads are checked.
-inline constexpr std::size_t max_refused_objects = 4;
-
-// The references are borrowed.
-struct ReleasePlan {
-  const policy::Policy& policy;      // This applies to the namespace of the release.
-  const policy::Question& question;  // This is about the release, and has the stored ConfigMaps.
-  const HelmRelease& release;
-  Effort& budget;
-};
 
 // Returns the names of the ConfigMaps that Tempo's workloads mount. A name may repeat.
 [[nodiscard]] std::vector<std::string> list_planned_mounts(const ReleasePlan& plan);

@@ -6,18 +6,17 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "admission/helm_release.hpp"
+#include "admission/moved_config.hpp"
 #include "admission/planned_workloads.hpp"
-#include "admission/rollout.hpp"
+#include "admission/release_plan.hpp"
 #include "admission/written_config_map.hpp"
 #include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
-#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -35,7 +34,6 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
-#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/policy/wanted_config_maps.hpp"
 
 namespace tempo_admission::admission {
@@ -45,24 +43,11 @@ using policy::RefusedWrite;
 
 constexpr const char* too_large = "it is too large";
 
-// A planned ConfigMap or Secret with one of Tempo's files.
-struct PlannedFile {
-  kube::Object object;
-  policy::RuleHit rule;
-  bool has_config = false;  // The object has tempo.yaml, and `rule` is the one for that file.
-};
-
-std::optional<policy::RuleHit> find_config_rule(const ReleasePlan& plan,
-                                                const kube::Object& object) {
-  return find_file_rule(plan.policy, planned_request(plan.question.request, object), plan.budget,
-                        policy::TextFormat::config);
-}
-
 std::vector<PlannedFile> list_planned_files(const ReleasePlan& plan) {
   std::vector<PlannedFile> files;
   for (const auto* objects : {&plan.release.config_maps, &plan.release.secrets})
     for (const kube::Object& planned : *objects)
-      if (const auto rule = find_config_rule(plan, planned))
+      if (const auto rule = plan.find_config_rule(planned))
         files.push_back({planned, *rule, true});
       else if (const auto other = find_file_rule(
                    plan.policy, planned_request(plan.question.request, planned), plan.budget))
@@ -125,10 +110,7 @@ class Rehearsal {
         check_secret(file);
     // Workloads would only repeat that Tempo cannot load a refused file, and its correction would
     // need another confirmation.
-    if (!refuses_unloadable_file()) {
-      if (is_upgrade(question_.request)) ask_to_confirm_uncompared_config();
-      check_workloads();
-    }
+    if (!refuses_unloadable_file()) check_names_and_workloads();
     if (!refused_.empty() && changes_tenants_chart_)
       return failure("it may revoke a token, and so must start");
     if (!refused_.empty())
@@ -140,13 +122,8 @@ class Rehearsal {
   }
 
  private:
-  [[nodiscard]] kube::Object stored_version_of(const kube::Object& planned) const {
-    const auto stored = release_.stored.find(planned.name());
-    return stored == release_.stored.end() ? kube::Object() : stored->second.object();
-  }
-
   [[nodiscard]] kube::Object kept_part_of(const kube::Object& planned) const {
-    return leftovers_ == Leftovers::kept ? stored_version_of(planned) : kube::Object();
+    return leftovers_ == Leftovers::kept ? plan_.stored_version_of(planned) : kube::Object();
   }
 
   void store(const kube::Object& planned, const policy::ReviewResult& result = {}) {
@@ -162,7 +139,7 @@ class Rehearsal {
   void write_config_map(const kube::Object& planned) {
     if (!has_key_of_a_rule(policy_, planned) || !release_.stored.contains(planned.name()))
       return store(planned);
-    const kube::Object stored = stored_version_of(planned);
+    const kube::Object stored = plan_.stored_version_of(planned);
     kube::JsonReader reader;
     const kube::Object written(reader.read({written_config_map(planned, kept_part_of(planned))})
                                    .value_or(kube::JsonValue()));
@@ -174,7 +151,7 @@ class Rehearsal {
     if (!result) return;
     if (!result->rules.empty()) {
       const bool is_edit_of_tenants = stored.present() && have_same_labels(written, stored) &&
-                                      !find_config_rule(plan_, planned);
+                                      !plan_.find_config_rule(planned);
       (is_edit_of_tenants ? changes_tenants_ : changes_more_) = true;
     }
     // A refused ConfigMap counts as written too, so that one round of confirmations is enough.
@@ -186,27 +163,10 @@ class Rehearsal {
       skip_reason_ = "ConfigMap " + in_quotes(planned.name()) + " has a key that the chart lacks";
   }
 
-  // Returns the ConfigMap with tempo.yaml that the upgrade replaces with this Secret, if any. It
-  // may have another name only if the release has no second tempo.yaml that it could belong to.
-  [[nodiscard]] kube::Object find_replaced_config_map(const PlannedFile& secret) const {
-    if (!secret.has_config || !is_upgrade(question_.request)) return {};
-    const bool is_only_config = std::ranges::count(files_, true, &PlannedFile::has_config) == 1;
-    for (const auto& [name, fetched] : release_.stored) {
-      const kube::Object& stored = fetched.object();
-      if ((is_only_config || name == secret.object.name()) &&
-          stored.annotations().find("meta.helm.sh/release-name") ==
-              question_.request.object.labels().find("name") &&
-          std::ranges::count(release_.config_maps, name, &kube::Object::name) == 0 &&
-          find_config_rule(plan_, stored))
-        return stored;
-    }
-    return {};
-  }
-
   // The webhook cannot read a stored Secret, so it cannot tell whether an error is new. Unless Helm
   // creates the Secret, only the errors that stop Tempo count.
   void check_secret(const PlannedFile& secret) {
-    const kube::Object replaced = find_replaced_config_map(secret);
+    const kube::Object replaced = find_replaced_config_map(plan_, files_, secret);
     const auto check = [&](const kube::Object& stored) {
       const auto request = planned_request(question_.request, secret.object, stored);
       return check_planned_write(policy_, question_about(request), budget_)
@@ -227,50 +187,12 @@ class Rehearsal {
     add_if_refused(secret.object, std::move(result));
   }
 
-  // Returns the name of the missing ConfigMap that shows that the planned tempo.yaml has a new name
-  // or kind, or "". For a file in a Secret, the ConfigMap with the tenants is the only sign.
-  [[nodiscard]] std::string_view find_sign_of_new_name(const PlannedFile& config) const {
-    if (!config.object.is_secret())
-      return find_config_rule(plan_, stored_version_of(config.object)) ? "" : config.object.name();
-    if (find_replaced_config_map(config).present()) return "";
-    const auto is_new = [&](const PlannedFile& file) {
-      return !file.object.is_secret() && !policy::is_of_tenants_chart(file.object) &&
-             !stored_version_of(file.object).present();
-    };
-    const auto tenants = std::ranges::find_if(files_, is_new);
-    return tenants == files_.end() ? "" : tenants->object.name();
-  }
-
-  // Helm creates a file with a new name or kind, so no later review compares it with the old one.
-  void ask_to_confirm_uncompared_config() {
-    const auto config = std::ranges::find_if(files_, [&](const PlannedFile& file) {
-      return file.has_config && !file.rule.is_unlabelled && !find_sign_of_new_name(file).empty();
-    });
-    if (config == files_.end() || budget_.is_spent()) return;
-    std::string subject;
-    for (const PlannedFile& file : files_) subject += written_config_map(file.object, {});
-    const kube::AdmissionRequest request = planned_request(question_.request, config->object);
-    const policy::Question write = question_about(request);
-    auto loss = make_release_loss(
-        policy_, write,
-        diagnostic(code::change_not_known, Position(),
-                   "this upgrade creates Tempo's files in ConfigMap " +
-                       in_quotes(find_sign_of_new_name(*config)) +
-                       ", so tempo.yaml cannot be compared with an earlier one",
-                   "if the file has moved, check that it keeps your retention, storage and "
-                   "multitenancy; nothing is lost if no install has succeeded yet, or if you "
-                   "restore a deleted ConfigMap with unchanged values"),
-        subject);
-    if (!loss) return;
-    Rollout rollout{.policy = policy_, .question = write, .rule = config->rule};
-    rollout.add("tempo.yaml", std::move(loss->finding), loss->handling);
-    rollout.result.rules = {config->rule};
-    add_if_refused(config->object, std::move(rollout.result));
-  }
-
-  void check_workloads() {
+  void check_names_and_workloads() {
+    const ReleasePlan confirmed{policy_, plan_.question, release_, budget_};
+    if (auto config = check_uncompared_config(confirmed, files_))
+      add_if_refused(config->first, std::move(config->second));
     PlannedWorkloadsResult result = check_planned_workloads(
-        {policy_, plan_.question, release_, budget_}, cluster_,
+        confirmed, cluster_,
         changes_tenants_ && !changes_more_ ? ChangedFiles::only_tenants : ChangedFiles::other);
     for (auto& [workload, findings] : result.refused) add_if_refused(workload, std::move(findings));
     if (!result.unread_config_map.empty())
