@@ -150,8 +150,8 @@ class Rehearsal {
     auto result = check_planned_write(policy_, question_about(request), budget_);
     if (!result) return;
     if (!result->rules.empty()) {
-      const bool is_edit_of_tenants = stored.present() && have_same_labels(written, stored) &&
-                                      !plan_.find_config_rule(planned);
+      const bool is_edit_of_tenants =
+          stored.present() && have_same_labels(written, stored) && !plan_.find_config_rule(planned);
       (is_edit_of_tenants ? changes_tenants_ : changes_more_) = true;
     }
     // A refused ConfigMap counts as written too, so that one round of confirmations is enough.
