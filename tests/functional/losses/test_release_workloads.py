@@ -15,7 +15,7 @@ STORAGES = pytest.mark.parametrize("stored_as", [list, with_config_in_secret], i
 # Each fault has its code, its values, and the values of its harmless twin.
 FAULTS = {
     "a variable that is not expanded": ("would-not-start", {"settings": VARIABLE}, {"settings": VARIABLE, "arguments": EXPANDING}),
-    "an unknown flag": ("would-not-start", {"arguments": ("-log.formt=json",)}, {"arguments": ("-log.format=json",)}),
+    "an unknown flag": ("would-not-start", {"arguments": ("-log.leveel=warn",)}, {"arguments": ("-log.level=warn",)}),
     "a moved port": ("closed-port", {"settings": listening_on(8080)}, {"settings": listening_on(8080), "probed_port": 8080}),
 }
 
