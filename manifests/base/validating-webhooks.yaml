@@ -565,4 +565,6 @@ webhooks:
       values: [pending-install, pending-upgrade]
   matchConditions:
   - name: is-a-listed-release
-    expression: "object.metadata.?labels[?'name'].orValue('').matches('^(tempo|tempo-.*|.*-tempo|.*-tempo-.*)$')"
+    expression: |-
+      object.metadata.?labels[?'name'].orValue('').matches('^(tempo|tempo-.*|.*-tempo|.*-tempo-.*)$') &&
+      authorizer.group('').resource('configmaps').namespace(request.namespace).check('get').allowed()

@@ -188,13 +188,13 @@ CheckReport check_links(const policy::Policy& policy, const CheckOptions& option
 void check_failure_policies(const policy::Policy& policy, const CheckOptions& options,
                             std::span<const discovery::Installation> installations,
                             CheckReport& report) {
-  std::set<std::string> reported;  // Several overlays may deploy one object.
+  std::set<std::vector<std::string>> reported;  // Several overlays may deploy one release.
   for (const discovery::Installation& installation : installations) {
     if (!installation.reinstalled_by) continue;
     Place place = *installation.reinstalled_by;
-    if (!reported.insert(place.text()).second) continue;
     // A HelmChart is usually in kube-system, but a suppression names Tempo's namespace.
     if (installation.recipe) place.namespace_name = installation.recipe->namespace_name;
+    if (!reported.insert({place.file, place.namespace_name, installation.name}).second) continue;
     const Diagnostic problem = diagnostic(
         code::manifest_reinstalled_on_failure, {},
         "k3s uninstalls this release if an upgrade fails, for example because the webhook refuses "

@@ -67,7 +67,8 @@ def test_an_outage_lets_all_other_releases_start(cluster, outage, user, name, st
 
 
 @pytest.mark.parametrize(("user", "status", "receiver"), [
-    (job_of("tempo"), "pending-upgrade", K3S_UPGRADES), (job_of("tempo"), "pending-install", RELEASES), (None, "pending-upgrade", RELEASES)])
+    (job_of("tempo"), "pending-upgrade", K3S_UPGRADES), (job_of("tempo"), "pending-install", RELEASES),
+    (None, "pending-upgrade", RELEASES)])
 def test_a_release_is_checked_once(cluster, installed, user, status, receiver):
     def calls():
         return {name: cluster.webhook_calls(name, "validating") for name in (RELEASES, K3S_UPGRADES)}

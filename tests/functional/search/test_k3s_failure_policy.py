@@ -11,7 +11,7 @@ def config(name="traces", **spec):
 
 
 def overlay_with(patch):
-    return {"base/chart.yaml": k3s(), "base/kustomization.yaml": {"resources": ["chart.yaml"]},
+    return {"base/chart.yaml": k3s(targetNamespace="spans"), "base/kustomization.yaml": {"resources": ["chart.yaml"]},
             "eu/patch.yaml": patch, "eu/kustomization.yaml": {"resources": ["../base"], "patches": [{"path": "patch.yaml"}]}}
 
 
@@ -19,9 +19,9 @@ def warned_files(root, files):
     return [one["file"] for one in Report(root, files).findings if one["code"] == CODE]
 
 
-@pytest.mark.parametrize("chart", [k3s(), k3s(failurePolicy="reinstall"), k3s(valuesContent=text(GOOD))])
-def test_the_default_is_a_warning_that_names_the_safe_setting(tmp_path, chart):
-    done = run(tmp_path, {"chart.yaml": chart}, ".")
+@pytest.mark.parametrize("spec", [{}, {"failurePolicy": "reinstall"}, {"valuesContent": "replicas: 1"}], ids=str)
+def test_the_default_is_a_warning_that_names_the_safe_setting(tmp_path, spec):
+    done = run(tmp_path, {"chart.yaml": k3s(chart="tempo", version="1.24.4", **spec)}, ".")
     said = " ".join(done.stdout.split())
     assert done.returncode == 0 and said.count(CODE) == 1 and "set spec.failurePolicy to 'retry'" in said, said
 
@@ -44,7 +44,7 @@ def test_a_helm_chart_config_overrides_a_safe_setting_even_with_its_default(tmp_
     assert warned_files(tmp_path, {"chart.yaml": k3s(failurePolicy="retry"), "config.yaml": config(**spec)}) == ["config.yaml"]
 
 
-def test_an_object_that_several_overlays_deploy_is_reported_once(tmp_path):
+def test_a_release_that_several_overlays_deploy_is_reported_once(tmp_path):
     files = overlay_with(an_object("helm.cattle.io/v1", "HelmChart", spec={"values": GOOD}))
     assert warned_files(tmp_path, files | {"us/kustomization.yaml": {"resources": ["../base"], "namespace": "us"}}) == ["base/chart.yaml"]
 
@@ -53,4 +53,5 @@ def test_an_object_that_several_overlays_deploy_is_reported_once(tmp_path):
 def test_a_suppression_selects_the_namespace_of_tempo(tmp_path, policy, namespace, warnings):
     chart = k3s(targetNamespace="spans") | {"metadata": {"name": "traces", "namespace": "kube-system"}}
     rules = policy(f"extends: default\nsuppressions: [{{code: {CODE}, namespaces: [{namespace}], reason: it holds no traces}}]\n")
-    assert Report(tmp_path / "repository", {"chart.yaml": chart}, "--policy", str(rules), ".").warnings.count(f"chart.yaml {CODE}") == warnings
+    report = Report(tmp_path / "repository", {"chart.yaml": chart}, "--policy", str(rules), ".")
+    assert report.warnings.count(f"chart.yaml {CODE}") == warnings
