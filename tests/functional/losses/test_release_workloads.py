@@ -3,11 +3,11 @@
 from dataclasses import replace
 
 import pytest
-from announced_releases import OWNERS, announce, confirmations_for, install, last_decision
+from announced_releases import OWNERS, announce, confirmations_for, install, last_decision, with_metadata
 from announced_releases import cluster as cluster
 from announced_releases import start as start
 from guarded_cluster import RECOMMENDED, Written, edited
-from support.sequences.releases import START, metadata, objects_of, workload_of
+from support.sequences.releases import START, objects_of
 from support.sequences.upgrades import EXPANDING, LATEST, VARIABLE, listening_on, with_config_in_secret, with_kafka_readers
 
 PROBED = replace(LATEST, probed_port=3200)
@@ -134,10 +134,11 @@ def test_block_builders_are_not_counted_if_losses_only_warn(start):
 
 
 def test_thousands_of_tenants_leave_enough_work_for_the_last_workload(cluster):
-    values = replace(LATEST, tenants={f"team-{number}": None for number in range(8000)})
-    readers = [workload_of("querier", [], values) | {"metadata": metadata(f"pier-querier-{number}", values)} for number in range(12)]
-    objects = [*objects_of(values), *readers]
+    runtime, config, _, frontend = objects_of(LATEST)
+    entry = "    ingestion:\n      rate_limit_bytes: 5000000\n      burst_size_bytes: 5000000\n"
+    runtime["data"]["overrides.yaml"] = "overrides:\n" + "".join(f"  team-{number}:\n{entry}" for number in range(9000))
+    objects = [runtime, config, *(with_metadata(frontend, name=f"pier-frontend-{number}") for number in range(12))]
     install(cluster, [])
     assert announce(cluster, objects, status="pending-install") == Written(True, "", [])
     objects[-1] = edited(objects[-1], "tempo:3.1.2", "tempo:2.6.1")
-    assert "pier-querier-11" in announce(cluster, objects, status="pending-install").refusal
+    assert "pier-frontend-11" in announce(cluster, objects, status="pending-install").refusal
