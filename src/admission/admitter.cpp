@@ -78,6 +78,20 @@ std::vector<std::string> still_wanted(const policy::Policy& policy,
   return fit;
 }
 
+// The log, the metrics and the Event of a refused release name the refused object, not the Secret.
+void decide_into(Admission& admission, const policy::Policy& policy,
+                 const policy::Question& question) {
+  if (!is_checked_release(policy, question)) {
+    admission.decision = decide_any_kind(policy, question);
+  } else {
+    ReleaseReview review = review_release(policy, question);
+    admission.request = review.refused.value_or(admission.request);
+    admission.decision = std::move(review.decision);
+    admission.release = std::move(review.release);
+    admission.release_skipped = std::move(review.skip_reason);
+  }
+}
+
 // The answer comes first, because the API server drops warnings beyond its limit.
 void answer_probe(const policy::Policy& policy, kube::Phase phase, policy::Decision& decision) {
   decision.warnings.insert(decision.warnings.begin(), as_warning(answer_to_probe(policy, phase)));
@@ -103,10 +117,7 @@ Admission Admitter::admit(const policy::Policy& policy, kube::Phase phase, kube:
       .request = *request, .phase = phase, .now = now, .fetched = fetched};
   admission.wanted = still_wanted(policy, question);
   if (!admission.wanted.empty()) return admission;
-  if (is_checked_release(policy, question))
-    review_release(policy, question, admission);
-  else
-    admission.decision = decide_any_kind(policy, question);
+  decide_into(admission, policy, question);
   if (policy::is_probe(*request)) answer_probe(policy, phase, admission.decision);
   if (observer) observer->decided();
   if (observer && observer->is_too_late()) return give_up();

@@ -14,7 +14,6 @@
 #include "admission/planned_workloads.hpp"
 #include "admission/release_plan.hpp"
 #include "admission/written_config_map.hpp"
-#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -136,6 +135,13 @@ class Rehearsal {
     return {.request = request, .now = question_.now, .fetched = cluster_};
   }
 
+  void note_change(const kube::Object& written, const kube::Object& stored) {
+    if (stored.present() && have_same_labels(written, stored) && !plan_.find_config_rule(written))
+      changes_tenants_ = true;
+    else
+      changes_more_ = true;
+  }
+
   void write_config_map(const kube::Object& planned) {
     if (!has_key_of_a_rule(policy_, planned) || !release_.stored.contains(planned.name()))
       return store(planned);
@@ -149,11 +155,7 @@ class Rehearsal {
     const kube::AdmissionRequest request = planned_request(question_.request, written, stored);
     auto result = check_planned_write(policy_, question_about(request), budget_);
     if (!result) return;
-    if (!result->rules.empty()) {
-      const bool is_edit_of_tenants =
-          stored.present() && have_same_labels(written, stored) && !plan_.find_config_rule(planned);
-      (is_edit_of_tenants ? changes_tenants_ : changes_more_) = true;
-    }
+    if (!result->rules.empty()) note_change(written, stored);
     // A refused ConfigMap counts as written too, so that one round of confirmations is enough.
     store(planned, *result);
     // A confirmation may have a digest of all keys, which would not match the real write.
@@ -269,9 +271,10 @@ Result<std::optional<RefusedWrite>> rehearse(const ReleasePlan& plan,
   return with_leftovers && *with_leftovers ? refusal : with_leftovers;
 }
 
-void skip_with_warning(std::string reason, Admission& admission) {
-  admission.decision.warnings = {"the release was not checked as a whole, because " + reason};
-  admission.release_skipped = std::move(reason);
+ReleaseReview skip_with_warning(const std::string& reason) {
+  ReleaseReview review{.skip_reason = reason};
+  review.decision.warnings = {"the release was not checked as a whole, because " + reason};
+  return review;
 }
 
 }  // namespace
@@ -289,32 +292,30 @@ std::vector<std::string> list_release_config_maps(const policy::Policy& policy,
   return names;
 }
 
-void review_release(const policy::Policy& policy, const policy::Question& question,
-                    Admission& admission) {
+ReleaseReview review_release(const policy::Policy& policy, const policy::Question& question) {
   Effort budget(policy::budget_of(policy).steps);
   std::unique_ptr<HelmRelease> release = decode_helm_release(question.request, budget);
-  if (!release) return skip_with_warning("it is too large, or has an unknown format", admission);
+  if (!release) return skip_with_warning("it is too large, or has an unknown format");
   const ReleasePlan plan{in_namespace(policy, question), question, *release, budget};
   const std::vector<PlannedFile> files = list_planned_files(plan);
-  if (budget.is_spent()) return skip_with_warning(too_large, admission);
+  if (budget.is_spent()) return skip_with_warning(too_large);
   const auto rule = find_any_rule(plan, files);
-  if (!rule) {
-    admission.release_skipped =
-        release->must_start ? "its chart must always start" : "it has no file or workload of Tempo";
-    return;
-  }
+  if (release->must_start) return {.skip_reason = "its chart must always start"};
+  if (!rule) return {.skip_reason = "it has no file or workload of Tempo"};
   for (const auto& [name, fetched] : question.fetched.config_maps)
     if (policy::FetchedObject stored(question.fetched, name);
         stored.object().present() || stored.is_absent())
       release->stored.emplace(name, std::move(stored));
 
   auto refusal = rehearse(plan, files);
-  if (!refusal) return skip_with_warning(refusal.error().message, admission);
-  admission.decision.rules = {*rule};
-  if (!*refusal) return;
-  admission.request = (*refusal)->request;
-  admission.decision = std::move((*refusal)->decision);
-  admission.release = std::move(release);
+  if (!refusal) return skip_with_warning(refusal.error().message);
+  if (std::optional<RefusedWrite>& write = *refusal)
+    return {.decision = std::move(write->decision),
+            .refused = write->request,
+            .release = std::move(release)};
+  ReleaseReview allowed;
+  allowed.decision.rules = {*rule};
+  return allowed;
 }
 
 }  // namespace tempo_admission::admission

@@ -2,10 +2,14 @@
 // still follow, so a release is allowed whenever the outcome of its writes cannot be predicted.
 #pragma once
 
+#include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "tempo_admission/admission/admitter.hpp"
+#include "admission/helm_release.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 
@@ -17,9 +21,15 @@ namespace tempo_admission::admission {
 [[nodiscard]] std::vector<std::string> list_release_config_maps(const policy::Policy& policy,
                                                                 const policy::Question& question);
 
-// Sets the decision, and says if the release is skipped. The log, the metrics and the Event of a
-// refusal name its first refused object and not the Secret, so a refusal replaces the request too.
-void review_release(const policy::Policy& policy, const policy::Question& question,
-                    Admission& admission);
+struct ReleaseReview {
+  policy::Decision decision = {};
+  std::string skip_reason = {};  // This is empty if the release was checked.
+  // If the release is refused, this request is about its first refused object.
+  std::optional<kube::AdmissionRequest> refused = {};
+  std::unique_ptr<HelmRelease> release = {};  // This owns the objects of that request.
+};
+
+[[nodiscard]] ReleaseReview review_release(const policy::Policy& policy,
+                                           const policy::Question& question);
 
 }  // namespace tempo_admission::admission

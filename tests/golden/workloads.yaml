@@ -29,10 +29,10 @@ a creation on a typo:
 a file in a Secret:
   dry run:
     warnings:
-    - 'pier-compactor: tempo.yaml moves into a Secret, and was not compared with the old file. Make sure that it has the same retention and storage. [change/not-known]'
+    - 'pier-compactor: tempo.yaml moves into a Secret, so the workload cannot be compared. Unless its Helm release was checked as a whole, compare the retention and storage. [change/not-known]'
   write:
     warnings:
-    - 'pier-compactor: tempo.yaml moves into a Secret, and was not compared with the old file. Make sure that it has the same retention and storage. [change/not-known]'
+    - 'pier-compactor: tempo.yaml moves into a Secret, so the workload cannot be compared. Unless its Helm release was checked as a whole, compare the retention and storage. [change/not-known]'
 a longer retention in a variable:
   dry run: {}
   write: {}

@@ -6,7 +6,6 @@
 #include <string>
 #include <string_view>
 
-#include "policy/judge/rules_for_both/half_upgrade.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -72,6 +71,14 @@ void say_only_the_code(const Model& model, std::string_view original, Finding& f
               "'; to see its name, apply the change there with kubectl apply --dry-run=server";
 }
 
+// Findings about lost traces or processors, and those that are based on Tempo's other ConfigMap,
+// already leave out all that the writer may not read.
+bool is_safe_to_show(const Finding& finding) {
+  return is_about_loss(finding.what) || finding.what.detail == Detail::loses_processors ||
+         finding.what.code == code::manifest_would_not_start.code ||
+         (finding.evidence.has(Evidence::fetched_file) && finding.evidence.has(Evidence::advice));
+}
+
 }  // namespace
 
 std::string_view meaning_of(const Diagnostic& what) {
@@ -109,14 +116,8 @@ void forget_original(const Model& model, std::string_view original, const Review
   for (const Finding& finding : creation.findings) own.insert(identity_in_text(finding));
   for (const SuppressedFinding& one : creation.suppressed)
     own.insert(identity_in_text(one.finding));
-  // Findings about lost traces or processors, and warnings that are based on Tempo's other
-  // ConfigMap, already leave out all that the writer may not read.
   const auto forget = [&](Finding& finding) {
-    const bool is_safe_to_show =
-        is_about_loss(finding.what) || finding.what.detail == Detail::loses_processors ||
-        is_about_tenants_of_upgrade(finding) ||
-        (finding.evidence.has(Evidence::fetched_file) && finding.evidence.has(Evidence::advice));
-    if (!is_safe_to_show && !own.contains(identity_in_text(finding)))
+    if (!is_safe_to_show(finding) && !own.contains(identity_in_text(finding)))
       say_only_the_code(model, original, finding);
   };
   for (Finding& finding : update.findings) forget(finding);

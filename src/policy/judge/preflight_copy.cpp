@@ -14,9 +14,9 @@
 #include "policy/judge/files/readings.hpp"
 #include "policy/judge/merged_results.hpp"
 #include "policy/judge/review.hpp"
-#include "policy/judge/rules_for_both/half_upgrade.hpp"
 #include "policy/judge/rules_for_both/neighbour_warnings.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/fetched_object.hpp"
@@ -68,8 +68,10 @@ ReviewResult check_preflight_copy(const Review& review, TextEffort& effort) {
     auto update = for_original(review, kube::Operation::update);
     update.old_object = original.object();
     ReviewResult result = check_as_original(review, update, effort);
-    // The upgrade may convert the tenants too, but a copy is checked before they are stored.
-    std::erase_if(result.findings, is_about_tenants_of_upgrade);
+    // Tempo 3 may not load the stored tenants, but the upgrade may convert them after this check.
+    std::erase_if(result.findings, [](const Finding& finding) {
+      return finding.what.code == code::manifest_would_not_start.code;
+    });
     forget_original(review.model, update.name, check_as_original(review, creation, effort), result);
     return result;
   }

@@ -97,11 +97,6 @@ std::optional<Finding> check_tenants_of_upgrade(const CheckedFiles& checked) {
                  .evidence = {Evidence::neighbour}};
 }
 
-bool is_about_tenants_of_upgrade(const Finding& finding) {
-  return finding.what.code == code::manifest_would_not_start.code &&
-         finding.evidence.has(Evidence::neighbour);
-}
-
 std::optional<Finding> check_stranded_tenants(const CheckedFiles& checked,
                                               const ReviewResult& result) {
   const Review& review = checked.review();

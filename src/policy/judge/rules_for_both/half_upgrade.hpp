@@ -20,9 +20,6 @@ namespace tempo_admission::policy {
 // overrides file. No new pod could start, and a compactor of Tempo 2 would get the new file.
 [[nodiscard]] std::optional<Finding> check_tenants_of_upgrade(const CheckedFiles& checked);
 
-// Returns whether check_tenants_of_upgrade() has made the finding, which quotes no file.
-[[nodiscard]] bool is_about_tenants_of_upgrade(const Finding& finding);
-
 // Returns a warning if `result` refuses the tempo.yaml of an upgrade to Tempo 3, and the Tempo 2
 // that keeps running would not load the stored overrides file.
 [[nodiscard]] std::optional<Finding> check_stranded_tenants(const CheckedFiles& checked,
