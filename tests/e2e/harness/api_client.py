@@ -16,6 +16,7 @@ RESOURCES = {
     "Endpoints": ("/api/v1", "endpoints"),
     "Namespace": ("/api/v1", "namespaces"),
     "Deployment": ("/apis/apps/v1", "deployments"),
+    "StatefulSet": ("/apis/apps/v1", "statefulsets"),
     "EndpointSlice": ("/apis/discovery.k8s.io/v1", "endpointslices"),
     "Lease": ("/apis/coordination.k8s.io/v1", "leases"),
     "MutatingWebhookConfiguration":
