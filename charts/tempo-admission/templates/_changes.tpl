@@ -28,7 +28,10 @@ Where Helm sees no installed release, everything is new.
       "outage" (not (deepEqual $before.closed $after.closed))) }}
 {{- end }}
 
-{{/* Takes a list of webhooks, and returns as JSON the selectors of each, and the names of those that fail closed. */}}
+{{/*
+Takes a list of webhooks, and returns as JSON the selectors of each, and the names of those that fail closed. The one for k3s is not
+named, because it only follows the mode and the others.
+*/}}
 {{- define "tempo-admission.reachOfWebhooks" -}}
 {{- $selectors := dict }}
 {{- $closed := list }}
@@ -36,7 +39,7 @@ Where Helm sees no installed release, everything is new.
 {{- if .rules }}
 {{- $_ := set $selectors .name (list .namespaceSelector .objectSelector) }}
 {{- end }}
-{{- if eq .failurePolicy "Fail" }}
+{{- if and (eq .failurePolicy "Fail") (ne .name "k3s-upgrades.tempo-admission.io") }}
 {{- $closed = append $closed .name }}
 {{- end }}
 {{- end }}
