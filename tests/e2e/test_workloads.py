@@ -1,6 +1,7 @@
 """A webhook that reads ConfigMaps keeps Tempo's workloads on an image that starts, and never closes the way on or back."""
 
 import pytest
+import yaml
 from harness.installation import NAME
 from harness.objects import unique
 from harness.processes import wait_until
@@ -84,6 +85,15 @@ def test_kubectl_apply_passes_with_the_configmaps_first_and_at_the_second_attemp
     assert tempo.tags() == {NEW}
     passes(tempo.apply(TEMPO_2))
     assert tempo.tags() == {OLD}
+
+
+def test_a_tempo_yaml_that_precedes_the_converted_tenants_passes_at_the_second_attempt(tempo):
+    passes(tempo.apply(TEMPO_2))
+    by_name = yaml.safe_dump_all(sorted(tempo.objects(TEMPO_3), key=lambda one: (one["kind"], one["metadata"]["name"])))
+    assert "legacy format" in fails(tempo.kubectl("apply", "-f", "-", stdin=by_name, check=False))
+    assert tempo.tags() == {OLD}
+    passes(tempo.kubectl("apply", "-f", "-", stdin=by_name))
+    assert tempo.tags() == {NEW}
 
 
 @pytest.mark.parametrize("manager", ["kustomize-controller", "argocd-controller"])

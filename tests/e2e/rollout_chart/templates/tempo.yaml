@@ -1,4 +1,11 @@
 {{- $labels := dict "app.kubernetes.io/name" "tempo" "app.kubernetes.io/instance" .Release.Name "app.kubernetes.io/version" .Values.version }}
+# The tenants come first, as in tempo-distributed.
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: tempo-runtime, labels: {{ toJson $labels }}}
+data:
+  overrides.yaml: {{ toJson .Values.overrides }}
+---
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: tempo-config, labels: {{ toJson $labels }}}
@@ -10,12 +17,6 @@ data:
     overrides: {per_tenant_override_config: /runtime-config/overrides.yaml}
     storage: {trace: {backend: s3, s3: {bucket: hill, endpoint: s3.example.com}}}
     {{- .Values.config | nindent 4 }}
----
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: tempo-runtime, labels: {{ toJson $labels }}}
-data:
-  overrides.yaml: {{ toJson .Values.overrides }}
 {{- range $kind, $target := dict "Deployment" "querier" "StatefulSet" "query-frontend" }}
 ---
 apiVersion: apps/v1
