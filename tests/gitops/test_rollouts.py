@@ -6,7 +6,7 @@ import pytest
 from harness.objects import unique
 from harness.processes import wait_until
 from harness.release import Release
-from harness.rollouts import FLAT, NEW, OLD, READING_WEBHOOK, REFUSED, TEMPO_2, TEMPO_3, Tempo
+from harness.rollouts import FLAT, NEW, OLD, READING_WEBHOOK, REFUSED, SCOPED, TEMPO_2, TEMPO_3, Tempo
 
 
 @pytest.fixture(scope="module")
@@ -19,9 +19,9 @@ def webhook(whole_cluster, folder):
 
 @pytest.fixture
 def tempo(whole_cluster, webhook, tmp_path):
-    """Tempo 2, which Flux has applied, with its pods running."""
+    """Tempo 2, which Flux has applied, with its pods running. Its tenants are converted, because Flux writes tempo.yaml before them."""
     tempo = Tempo(whole_cluster, tmp_path)
-    reconcile(tempo, TEMPO_2)
+    reconcile(tempo, TEMPO_2 | {"overrides": SCOPED})
     wait_for_pods(tempo, OLD)
     yield tempo
     # Other tests compare all objects of the cluster, so the controllers must have finished.
