@@ -9,6 +9,7 @@
 #include "policy/judge/files/config_map_text.hpp"
 #include "policy/judge/files/copies.hpp"
 #include "policy/judge/files/readings.hpp"
+#include "policy/judge/files/selecting_rules.hpp"
 #include "policy/judge/files/unlabelled.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
@@ -80,9 +81,6 @@ std::optional<RuleHit> find_file_rule(const Policy& policy, const kube::Admissio
                                       Effort& budget, std::optional<TextFormat> format) {
   const Model& model = policy.model();
   const kube::Object& object = request.object;
-  const auto is_in_object = [&](const std::string& key) {
-    return holds_key(object, key) && !holds_data_source(object, key);
-  };
   const Review review{{.request = request}, model};
   if (!original_of(review, object).empty()) return std::nullopt;
   Readings readings(review, object, budget);
@@ -90,8 +88,7 @@ std::optional<RuleHit> find_file_rule(const Policy& policy, const kube::Admissio
   for (const TextRule& rule : model.texts) {
     RuleHit hit{.rule = index++, .mode = rule.mode};
     if (rule.mode == Mode::off || rule.format != format.value_or(rule.format) ||
-        (object.is_secret() && !rule.wants_secrets) ||
-        std::ranges::none_of(rule.keys, is_in_object))
+        (object.is_secret() && !rule.wants_secrets) || !holds_file_under_rule_keys(rule, object))
       continue;
     hit.is_unlabelled = is_unlabelled_under(model, rule, request, readings);
     if (hit.is_unlabelled || selects(rule.filter, object, request)) return hit;

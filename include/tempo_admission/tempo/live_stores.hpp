@@ -2,6 +2,8 @@
 // manual, and modules/distributor/distributor.go, which writes to every active partition.
 #pragma once
 
+#include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 
@@ -9,6 +11,12 @@
 #include "tempo_admission/base/tempo_container.hpp"
 
 namespace tempo_admission::tempo {
+
+// Returns the replicas of the largest workload among the selected containers. Returns nullopt if
+// there is none, or if the replicas of one are unknown.
+[[nodiscard]] std::optional<std::int64_t> max_replicas(
+    std::span<const TempoContainer> containers,
+    const std::function<bool(const TempoContainer&)>& is_selected);
 
 // Returns a warning if `after` runs fewer live-stores than `before`. With several zones, the
 // largest zone counts. Returns nullopt if a replica count is unknown.

@@ -24,14 +24,6 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Returns whether the object has a file for the rule to check. A Grafana data source does not
-// count, although its key is often tempo.yaml too.
-bool holds_file_under_rule_keys(const TextRule& rule, const kube::Object& object) {
-  return std::ranges::any_of(rule.keys, [&](const std::string& key) {
-    return holds_key(object, key) && !holds_data_source(object, key);
-  });
-}
-
 bool rule_selects_new_object(const TextRule& rule, const kube::AdmissionRequest& request) {
   return request.operation != kube::Operation::remove && request.object.present() &&
          selects(rule.filter, request.object, request) &&
@@ -100,6 +92,12 @@ std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRul
 }
 
 }  // namespace
+
+bool holds_file_under_rule_keys(const TextRule& rule, const kube::Object& object) {
+  return std::ranges::any_of(rule.keys, [&](const std::string& key) {
+    return holds_key(object, key) && !holds_data_source(object, key);
+  });
+}
 
 // Returns whether the rule is on, and is for the request's operation and kind of object.
 bool is_for_request(const TextRule& rule, const Review& review) {

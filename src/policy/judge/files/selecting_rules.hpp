@@ -10,6 +10,7 @@
 #include "policy/judge/files/files_of_write.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/text_rule.hpp"
+#include "tempo_admission/kube/object.hpp"
 
 namespace tempo_admission::policy {
 
@@ -32,5 +33,9 @@ struct SelectedRules {
 // - For rule B, both objects count as selected, so that they are compared as in any update.
 // - Rule A is left out, unless it restricts who may change tenants, or how.
 [[nodiscard]] SelectedRules select_rules(const Review& review, FilesOfWrite& files);
+
+// Returns whether the object has a file for the rule to check. A Grafana data source does not
+// count, although its key is often tempo.yaml too.
+[[nodiscard]] bool holds_file_under_rule_keys(const TextRule& rule, const kube::Object& object);
 
 }  // namespace tempo_admission::policy

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -13,22 +14,28 @@
 namespace tempo_admission::tempo {
 namespace {
 
-std::optional<std::int64_t> count_live_stores(std::span<const TempoContainer> containers) {
-  std::optional<std::int64_t> max_replicas;
-  for (const TempoContainer& container : containers) {
-    if (container.value_of("target") != "live-store") continue;
-    if (!container.replicas) return std::nullopt;
-    max_replicas = std::max(max_replicas, container.replicas);
-  }
-  return max_replicas;
+bool is_live_store(const TempoContainer& container) {
+  return container.value_of("target") == "live-store";
 }
 
 }  // namespace
 
+std::optional<std::int64_t> max_replicas(
+    std::span<const TempoContainer> containers,
+    const std::function<bool(const TempoContainer&)>& is_selected) {
+  std::optional<std::int64_t> largest;
+  for (const TempoContainer& container : containers) {
+    if (!is_selected(container)) continue;
+    if (!container.replicas) return std::nullopt;
+    largest = std::max(largest, container.replicas);
+  }
+  return largest;
+}
+
 std::optional<Diagnostic> check_live_store_scale_down(std::span<const TempoContainer> before,
                                                       std::span<const TempoContainer> after) {
-  const auto old_count = count_live_stores(before);
-  const auto new_count = count_live_stores(after);
+  const auto old_count = max_replicas(before, is_live_store);
+  const auto new_count = max_replicas(after, is_live_store);
   if (!old_count || !new_count || *new_count >= *old_count) return std::nullopt;
   return diagnostic(
       code::config_kafka_partitions, {},

@@ -16,6 +16,7 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/live_stores.hpp"
 #include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 #include "tempo_admission/yaml/kinds.hpp"
@@ -142,16 +143,10 @@ bool may_assign_partitions_otherwise(const ConfigReading& reading) {
          may_have_flag("block-builder.assigned-partitions", reading);
 }
 
-// Returns the replicas of the largest workload with this target. Returns nullopt if there is none,
-// or if the replicas of one are unknown.
 std::optional<std::int64_t> max_replicas_of(std::string_view target, const ConfigReading& reading) {
-  std::optional<std::int64_t> max_replicas;
-  for (const TempoContainer& container : reading.settings().containers) {
-    if (target_of(container, reading) != target) continue;
-    if (!container.replicas) return std::nullopt;
-    max_replicas = std::max(max_replicas, container.replicas);
-  }
-  return max_replicas;
+  return max_replicas(reading.settings().containers, [&](const TempoContainer& container) {
+    return target_of(container, reading) == target;
+  });
 }
 
 // Source: Validate in modules/blockbuilder/config.go, since Tempo 2.10.
