@@ -59,14 +59,16 @@ kube::Object find_replaced_config_map(const ReleasePlan& plan, std::span<const P
 
 std::optional<std::pair<kube::Object, policy::ReviewResult>> check_uncompared_config(
     const ReleasePlan& plan, std::span<const PlannedFile> files) {
+  if (!is_upgrade(plan.question.request)) return std::nullopt;
   std::string_view missing;
   const auto config = std::ranges::find_if(files, [&](const PlannedFile& file) {
-    if (file.has_config && !file.rule.is_unlabelled)
+    // Each search reads all files, and a manifest may repeat a Secret thousands of times.
+    if (file.has_config && !file.rule.is_unlabelled &&
+        plan.budget.spend(files.size(), "checking a release"))
       missing = find_sign_of_new_name(plan, files, file);
     return !missing.empty();
   });
-  if (config == files.end() || !is_upgrade(plan.question.request) || plan.budget.is_spent())
-    return std::nullopt;
+  if (config == files.end() || plan.budget.is_spent()) return std::nullopt;
   std::string subject;
   for (const PlannedFile& file : files) subject += written_config_map(file.object, {});
   const kube::AdmissionRequest request = planned_request(plan.question.request, config->object);

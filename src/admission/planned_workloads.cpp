@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <iterator>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -51,7 +52,7 @@ void for_each_workload(const ReleasePlan& plan, const auto& visit) {
   }
 }
 
-// Workloads with the same result get the same verdict on the overrides file.
+// Returns a key that is equal for workloads that read the overrides file in the same way.
 std::string how_files_are_read(const Workload& workload) {
   std::string text = workload.image_version();
   for (const discovery::Container& container : workload.containers()) {
@@ -77,7 +78,8 @@ class ReleaseFiles {
 
   // The verdict is empty if the budget does not suffice.
   [[nodiscard]] MountedVerdict check(Workload workload) {
-    // The tenants may be thousands, so later readers get an unreadable Secret in their place.
+    // An overrides file may have thousands of tenants, so it is checked once. For later workloads,
+    // its mount is renamed to a Secret, which the check does not read.
     std::string& checked_tenants = checked_tenants_[how_files_are_read(workload)];
     for (discovery::Container& container : workload.facts.declared.containers)
       for (discovery::Mount& mount : container.reader.mounts)
@@ -131,7 +133,6 @@ class PlannedWorkloads {
   PlannedWorkloads(const ReleasePlan& plan, const policy::Fetched& planned, ChangedFiles changed)
       : plan_(plan),
         planned_files_(plan, planned),
-        stored_files_(plan, plan.question.fetched),
         changes_only_tenants_(changed == ChangedFiles::only_tenants) {}
 
   PlannedWorkloadsResult run() && {
@@ -161,7 +162,8 @@ class PlannedWorkloads {
       return !is_probe_that_must_fail(finding.detail) || !verdict.fatal_findings.empty();
     });
     if (!probes.empty() || (changes_only_tenants_ && !verdict.fatal_findings.empty())) {
-      const MountedVerdict with_stored_files = stored_files_.check(workload);
+      if (!stored_files_) stored_files_.emplace(plan_, plan_.question.fetched);
+      const MountedVerdict with_stored_files = stored_files_->check(workload);
       if (plan_.budget.is_spent()) return;
       drop_old_faults(probes, with_stored_files.nonfatal_findings);
       drop_old_faults(verdict.fatal_findings, with_stored_files.fatal_findings);
@@ -231,7 +233,7 @@ class PlannedWorkloads {
 
   const ReleasePlan& plan_;
   ReleaseFiles planned_files_;
-  ReleaseFiles stored_files_;
+  std::optional<ReleaseFiles> stored_files_;  // These are needed only if a fault may be old.
   const bool changes_only_tenants_;
   Workload kafka_readers_;  // This has the containers of all live-stores and block-builders.
   Largest live_stores_;

@@ -296,11 +296,11 @@ ReleaseReview review_release(const policy::Policy& policy, const policy::Questio
   Effort budget(policy::budget_of(policy).steps);
   std::unique_ptr<HelmRelease> release = decode_helm_release(question.request, budget);
   if (!release) return skip_with_warning("it is too large, or has an unknown format");
+  if (release->must_start) return {.skip_reason = "its chart must always start"};
   const ReleasePlan plan{in_namespace(policy, question), question, *release, budget};
   const std::vector<PlannedFile> files = list_planned_files(plan);
   if (budget.is_spent()) return skip_with_warning(too_large);
   const auto rule = find_any_rule(plan, files);
-  if (release->must_start) return {.skip_reason = "its chart must always start"};
   if (!rule) return {.skip_reason = "it has no file or workload of Tempo"};
   for (const auto& [name, fetched] : question.fetched.config_maps)
     if (policy::FetchedObject stored(question.fetched, name);

@@ -100,11 +100,12 @@ std::optional<ReviewResult> check_planned_write(const Policy& policy, const Ques
     forget_original(review.model, request.name, check_as_original(review, creation, effort),
                     result);
   }
+  if (!is_complete) {
+    budget.spend(budget.left() + 1, "checking a release");
+    return std::nullopt;
+  }
   const std::uint64_t steps_left = std::min(effort.for_new.left(), effort.for_stored.left());
-  budget.spend(
-      budget.left() - steps_left + effort.spent_on_neighbours + (is_complete ? 0 : 1 + steps_left),
-      "checking a release");
-  if (!is_complete) return std::nullopt;
+  budget.spend(budget.left() - steps_left + effort.spent_on_neighbours, "checking a release");
   if (request.is_core("Secret")) forget_secret(result);
   replace_advice_to_scan(result);
   result.is_of_copy = true;
