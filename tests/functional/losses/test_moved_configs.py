@@ -40,7 +40,7 @@ def test_a_secret_is_compared_with_the_config_map_that_it_replaces(cluster, move
     assert announce(cluster, moved(UPGRADED)).is_allowed
     cluster.store(confirmations_for(answer.refusal))
     assert announce(cluster, planned).is_allowed
-    assert not announce(cluster, moved(replace(UPGRADED, retention=10))).is_allowed
+    assert "change/loses-traces" in announce(cluster, moved(replace(UPGRADED, retention=10))).refusal
 
 
 def test_the_config_map_of_another_release_is_not_compared(cluster):
@@ -99,7 +99,9 @@ def test_a_file_that_cannot_be_compared_needs_one_confirmation(cluster, before, 
 def test_only_its_own_entry_in_the_policy_confirms_a_new_name(start):
     cluster = start(suppressions=[{"code": "change/not-known", "newValue": "unknown", "reason": "a variable"}])
     planned = renamed(objects_of(START))
-    cluster.confirm(announce(cluster, planned).confirmations)
+    refused = announce(cluster, planned)
+    assert "cannot be compared" in refused.refusal
+    cluster.confirm(refused.confirmations)
     assert announce(cluster, planned).is_allowed
 
 

@@ -50,15 +50,15 @@ def test_only_an_edit_of_the_tenants_passes_beside_an_old_fault(cluster, stored_
     install(cluster, stored_as(objects_of(broken)))
     throttled = replace(broken, tenants={"billing": 91})
     assert announce(cluster, stored_as(objects_of(throttled))).is_allowed
-    assert not announce(cluster, stored_as(objects_of(broken))).is_allowed
-    assert not announce(cluster, stored_as(objects_of(replace(throttled, is_latest=False)))).is_allowed
+    assert "unknown flag" in announce(cluster, stored_as(objects_of(broken))).refusal
+    assert "unknown flag" in announce(cluster, stored_as(objects_of(replace(throttled, is_latest=False)))).refusal
 
 
 def test_an_edit_of_both_files_must_repair_an_old_fault(cluster):
     install(cluster, objects_of(replace(LATEST, settings=VARIABLE)))
     edit = replace(LATEST, settings=VARIABLE, tenants={"billing": 91})
     assert announce(cluster, objects_of(edit)).is_allowed
-    assert not announce(cluster, objects_of(replace(edit, retention=31))).is_allowed
+    assert "would not start" in announce(cluster, objects_of(replace(edit, retention=31))).refusal
     assert announce(cluster, objects_of(replace(edit, retention=31, arguments=EXPANDING))).is_allowed
 
 
@@ -115,7 +115,7 @@ def test_absent_block_builders_and_single_writes_are_not_counted(cluster):
 def test_an_edit_of_the_tenants_passes_beside_too_few_block_builders(cluster):
     install(cluster, with_kafka_readers([7], 2))
     assert announce(cluster, with_kafka_readers([7], 2, replace(LATEST, tenants={"billing": 91}))).is_allowed
-    assert not announce(cluster, with_kafka_readers([7], 2)).is_allowed
+    assert "never be stored" in announce(cluster, with_kafka_readers([7], 2)).refusal
 
 
 def test_a_confirmation_covers_only_these_numbers(start):
@@ -124,7 +124,7 @@ def test_a_confirmation_covers_only_these_numbers(start):
     cluster.store(confirmations_for(announce(cluster, with_kafka_readers([7], 2, partitions_per_instance=3)).refusal))
     assert announce(cluster, with_kafka_readers([7], 2, partitions_per_instance=3)).is_allowed
     for zones, builders, each in (([8], 2, 3), ([7], 1, 3), ([7], 2, 2)):
-        assert not announce(cluster, with_kafka_readers(zones, builders, partitions_per_instance=each)).is_allowed
+        assert "never be stored" in announce(cluster, with_kafka_readers(zones, builders, partitions_per_instance=each)).refusal
 
 
 def test_block_builders_are_not_counted_if_losses_only_warn(start):
