@@ -1,18 +1,12 @@
-#!/usr/bin/env python3
-"""Adds to src/helm/charts/CHART.yaml what releases of Tempo's charts do with their values.
+"""Derives what a release of one of Tempo's charts does with its values, and reads and writes src/helm/charts/CHART.yaml.
 
-    scripts/chart_data.py DIRECTORY [HELM]
-
-DIRECTORY is one unpacked chart with its subcharts, as `helm pull --untar` leaves it, or has several of them. The records
-of all other releases stay. The templates only say which values are worth a question. Helm gives the answers: it renders
-values that are their own paths, and this script notes where they arrive.
+The templates only say which values are worth a question. Helm gives the answers: it renders values that are their own paths, and this
+module notes where they arrive. scripts/record.py is the command.
 """
 
 import json
 import re
-import shutil
 import subprocess
-import sys
 import tempfile
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -24,17 +18,20 @@ from typing import Any
 import yaml  # type: ignore[import-untyped]
 from chart_templates import ANY_KEY, Keys, Reads, definitions_in
 
-HELM = sys.argv[2] if len(sys.argv) > 2 else "helm"
 OUTPUT = Path(__file__).resolve().parent.parent / "src/helm/charts"
 # Each check of values reads these files. The fast YAML reader takes no wrapped list, and no line over 1,024 bytes.
 LINE_WIDTH = 900
 HEADER = "# Written by scripts/chart_data.py. src/helm/chart_data.hpp explains the sections.\n"
 
 # These keep their defaults while Helm is asked about tempo.yaml: the enterprise edition, the names of objects, a
-# deprecated switch, the caches for single roles, and what the program merges itself.
-FIXED = re.compile(r"enterprise|storage\.admin|\w+Override$|.*log_received_traces|memcached[A-Z]|tempo\.structuredConfig")
+# deprecated switch, the caches for single roles, a size that the template multiplies, and what the program merges itself.
+FIXED = re.compile(r"enterprise|storage\.admin|\w+Override$|.*log_received_traces|memcached(?:[A-Z]|\.maxItemMemory)|"
+                   r"tempo\.structuredConfig")
 OPTIONAL_COMPONENTS = ("metricsGenerator", "backendScheduler", "blockBuilder", "liveStore", "gateway")
 UNKNOWN_KEY = "noSuchKey"
+# The charts do not render without it.
+KAFKA = ("ingest", "kafka", "address")
+LEFT_OUT = object()
 
 Fact = tuple[str, str, str]  # section, name, and the value as JSON
 Change = tuple[Keys, str | bool]  # a switch, and whether it is on or the word that it is set to
@@ -60,6 +57,7 @@ def at(values: Any, keys: Keys) -> Any:
 
 
 def nested(settings: Iterable[tuple[Keys, Any]]) -> dict[str, Any]:
+    """For LEFT_OUT, only the mappings above the key are made."""
     values: dict[str, Any] = {}
     for keys, value in sorted(settings, key=lambda setting: setting[0]):
         mapping = values
@@ -67,7 +65,8 @@ def nested(settings: Iterable[tuple[Keys, Any]]) -> dict[str, Any]:
             if not isinstance(mapping.get(key), dict):
                 mapping[key] = {}
             mapping = mapping[key]
-        mapping[keys[-1]] = dict(value) if isinstance(value, dict) else value
+        if value is not LEFT_OUT:
+            mapping[keys[-1]] = dict(value) if isinstance(value, dict) else value
     return values
 
 
@@ -80,14 +79,28 @@ def leaves(value: Any, keys: Keys = ()) -> Iterator[tuple[Keys, Any]]:
 
 
 def helm_template(chart: Path, values: dict[str, Any]) -> str:
-    command = [HELM, "template", "release", str(chart), "--values", "-"]
-    return subprocess.run(command, input=json.dumps(values), stdout=subprocess.PIPE, text=True, check=True).stdout
+    """Raises ValueError, with Helm's own words, if the chart does not render."""
+    done = subprocess.run(["helm", "template", "release", str(chart), "--values", "-"], input=json.dumps(values), capture_output=True,
+                          text=True, check=False)
+    if done.returncode != 0:
+        raise ValueError(f"{chart.name}: {done.stderr.strip()}")
+    return done.stdout
+
+
+def tempo_containers(rendered: str) -> Iterator[dict[str, Any]]:
+    for manifest in yaml.load_all(rendered, yaml.CSafeLoader):
+        for container in at(manifest, ("spec", "template", "spec", "containers")) or []:
+            if "-config.file=/conf/tempo.yaml" in container.get("args", []):
+                yield container
 
 
 class Release:
+    """An unpacked chart. Its subcharts are taken out of its Chart.yaml, because a clone of the repository does not have them."""
+
     def __init__(self, directory: Path) -> None:
         self.directory = directory
         self.chart = load((directory / "Chart.yaml").read_text())
+        (directory / "Chart.yaml").write_text(json.dumps(self.chart | {"dependencies": []}))
         self.defaults = load((directory / "values.yaml").read_text())
         self.templates = [file.read_text() for file in sorted((directory / "templates").rglob("*")) if file.is_file()]
         self.definitions = definitions_in(self.templates)
@@ -119,43 +132,66 @@ def known_keys(release: Release) -> set[Keys]:
             if not any(keys[:above] in free for above in range(end))}
 
 
-def containers(release: Release, keys: set[Keys]) -> set[Fact]:
+def flags_for_secrets(release: Release, fields: set[Fact]) -> dict[str, dict[str, list[str]]]:
+    """By container and by key, the flags that take the place of fields of tempo.yaml if the key names an existing Secret."""
+    def arguments(settings: list[tuple[Keys, Any]]) -> dict[str, list[str]]:
+        rendered = helm_template(release.directory, nested([*settings, (KAFKA, "kafka"), (("metricsGenerator", "enabled"), True)]))
+        return {container["name"]: container["args"] for container in tempo_containers(rendered)}
+
+    conditions = {word[1:]: name.split() for _, name, _ in sorted(fields) for word in name.split()
+                  if re.fullmatch(r"!.*\.existingSecret", word)}
+    plain = arguments([]) if conditions else {}
+    flags: dict[str, dict[str, list[str]]] = defaultdict(dict)
+    for key, beside in sorted(conditions.items()):
+        settings = [word.split("=") for word in [*beside, f"{key}=secret"] if "=" in word and not word.startswith("!")]
+        for name, given in arguments([(tuple(path.split(".")), word) for path, word in settings]).items():
+            if added := [flag for flag in given if flag not in plain[name]]:
+                flags[name][key] = added
+    return flags
+
+
+def containers(release: Release, keys: set[Keys], fields: set[Fact]) -> set[Fact]:
     """Where each of Tempo's containers gets its flags and tag. Fails if Helm renders a key that is not among `keys`."""
     arguments = [path for path in [*keys, ("global", "extraArgs")] if path[-1] == "extraArgs" and len(path) == 2]
     shared_tag = ("tempo", "tag") if ("tempo", "tag") in keys else ("tempo", "image", "tag")
     tags = [shared_tag, *((path[0], "image", "tag") for path in keys if path[1:] == ("image",))]
     settings: list[tuple[Keys, Any]] = [((*path[:-1], UNKNOWN_KEY), UNKNOWN_KEY) for path in keys]
     settings += [((name, "enabled"), True) for name in OPTIONAL_COMPONENTS if name in release.defaults]
-    settings += [(("ingest", "kafka", "address"), "kafka"), *((path, "@" + ".".join(path)) for path in tags)]
+    settings += [(KAFKA, "kafka"), *((path, "@" + ".".join(path)) for path in tags)]
     for path in arguments:
         marker = "-@" + ".".join(path)
         settings.append((path, {marker: ""} if isinstance(at(release.defaults, path), dict) else [marker]))
     rendered = helm_template(release.directory, nested(settings))
     if UNKNOWN_KEY in rendered:
-        sys.exit(f"{release.directory}: a mapping is free-form, but its templates do not show it")
+        raise ValueError(f"{release.directory.name}: a mapping is free-form, but its templates do not show it")
     found = containers_in(release, rendered, shared_tag)
     if "compactor" not in found and at(release.defaults, ("backendScheduler", "enabled")) is False:
         # The backend scheduler takes the compactor's place.
         without = helm_template(release.directory, nested([*settings, (("backendScheduler", "enabled"), False)]))
         found["compactor"] = containers_in(release, without, shared_tag)["compactor"] | {"if": ["!backendScheduler.enabled"]}
+    for name, flags in flags_for_secrets(release, fields).items():
+        found[name]["flags"] = flags
     return {("containers", name, json.dumps(sources)) for name, sources in found.items()}
 
 
-def containers_in(release: Release, rendered: str, shared_tag: Keys) -> dict[str, dict[str, list[str]]]:
+def containers_in(release: Release, rendered: str, shared_tag: Keys) -> dict[str, dict[str, Any]]:
     """The marked values in the flags and the tag of each container that runs Tempo."""
     found = {}
-    for manifest in yaml.load_all(rendered, yaml.CSafeLoader):
-        for container in at(manifest, ("spec", "template", "spec", "containers")) or []:
-            if "-config.file=/conf/tempo.yaml" in container.get("args", []):
-                tag = re.findall(r"@([\w.]+)", container["image"])
-                sources = {"args": re.findall(r"@([\w.]+)", " ".join(container["args"])),
-                           "tag": list(dict.fromkeys([*tag, ".".join(shared_tag)]))}
-                name = re.sub(r"-(\w)", lambda match: match[1].upper(), container["name"])
-                switch = ("backendScheduler" if name == "backendWorker" else name, "enabled")
-                if at(release.defaults, switch) is not None:
-                    sources["if"] = [".".join(switch)]
-                found[container["name"]] = sources
+    for container in tempo_containers(rendered):
+        tag = re.findall(r"@([\w.]+)", container["image"])
+        sources = {"args": re.findall(r"@([\w.]+)", " ".join(container["args"])),
+                   "tag": list(dict.fromkeys([*tag, ".".join(shared_tag)]))}
+        name = re.sub(r"-(\w)", lambda match: match[1].upper(), container["name"])
+        switch = ("backendScheduler" if name == "backendWorker" else name, "enabled")
+        if at(release.defaults, switch) is not None:
+            sources["if"] = [".".join(switch)]
+        found[container["name"]] = sources
     return found
+
+
+def without_refusals(template: str) -> str:
+    """A chart refuses the markers where it checks its values, so the probe gives `fail` nothing to do."""
+    return re.sub(r"(\{\{-?\s*)fail\b", r"\1$_ := print", template)
 
 
 @dataclass
@@ -167,12 +203,14 @@ class ConfigProbe:
     def marker(self, keys: Keys) -> Any:
         """The quotes of a scalar survive toYaml, and are lost where the template prints it."""
         path = "@" + ".".join(keys)
-        return {path: True} if isinstance(at(self.release.defaults, keys), dict) else f"'{path}'"
+        default = at(self.release.defaults, keys)
+        return {path: True} if isinstance(default, dict) or (default is None and keys in self.reads.mappings) else f"'{path}'"
 
     @cached_property
     def changes(self) -> list[Change]:
         """Booleans are off unless a scenario changes them, and all other values are set."""
-        switches = self.reads.tested - {keys[:-1] for keys in self.reads.named}
+        optional = {keys for keys in self.reads.mappings if at(self.release.defaults, keys) is None}
+        switches = (self.reads.tested | optional) - {keys[:-1] for keys in self.reads.named}
         found: list[Change] = [(keys, isinstance(at(self.release.defaults, keys), bool)) for keys in switches]
         return sorted((change for change in [*found, *self.reads.compared] if not FIXED.match(".".join(change[0]))), key=str)
 
@@ -183,17 +221,17 @@ class ConfigProbe:
 
     def render(self, scenarios: list[Scenario]) -> list[frozenset[Field]]:
         base = self.base()
-        values = [nested((base | {keys: self.marker(keys) if state is True else state or None for keys, state in scenario}).items())
+        values = [nested((base | {keys: self.marker(keys) if state is True else state or LEFT_OUT for keys, state in scenario}).items())
                   for scenario in scenarios]
         with tempfile.TemporaryDirectory() as directory:
             chart = Path(directory)
             (chart / "templates").mkdir()
             (chart / "Chart.yaml").write_text(f"apiVersion: v2\nname: {self.release.chart['name']}\nversion: 1.0.0\n")
-            shutil.copy(self.release.directory / "templates/_helpers.tpl", chart / "templates")
+            (chart / "templates/_helpers.tpl").write_text(without_refusals((self.release.directory / "templates/_helpers.tpl").read_text()))
             for number, one in enumerate(values):
                 (chart / f"{number:05}.json").write_text(json.dumps(one))
             (chart / "templates/probe.yaml").write_text(
-                '{{- define "probe" }}' + self.release.defaults["config"] + "{{ end }}\n"
+                '{{- define "probe" }}' + without_refusals(self.release.defaults["config"]) + "{{ end }}\n"
                 '{{- range $name, $_ := .Files.Glob "*.json" }}\n'
                 '# {{ include "probe" (dict "Values" ($.Files.Get $name | fromJson) "Release" $.Release "Chart" $.Chart) | toJson }}\n'
                 "{{- end }}\nkind: Probe\n")
@@ -271,15 +309,16 @@ class Recorder:
         self._answers: dict[object, set[Fact]] = {}
 
     def facts(self, release: Release) -> set[Fact]:
-        keys = known_keys(release)
-        pods = (frozenset(keys), *(line for text in release.templates for line in re.findall(r".*(?:extraArgs|\.tag).*", text)))
-        if pods not in self._answers:
-            self._answers[pods] = containers(release, keys)
         reads = release.reads([release.defaults["config"]])
         probe = ConfigProbe(release, reads)
-        config = (release.defaults["config"], str(sorted(probe.base().items())))
+        config = (release.defaults["config"], reads.used_definitions(), str(sorted(probe.base().items())))
         if config not in self._answers:
             self._answers[config] = config_fields(probe)
+        keys = known_keys(release)
+        lines = (line for text in release.templates for line in re.findall(r".*(?:[eE]xtraArgs|\.tag).*", text))
+        pods = (frozenset(keys), config, *lines)
+        if pods not in self._answers:
+            self._answers[pods] = containers(release, keys, self._answers[config])
         facts = self._answers[pods] | self._answers[config]
         facts |= defaults_for(release, facts) | {("templates", "config", json.dumps(digest(release.defaults["config"])))}
         return facts | {("keys", ".".join(path[:-1]), json.dumps(path[-1])) for path in keys}
@@ -347,24 +386,3 @@ def chart_text(name: str, records: dict[str, Record]) -> str:
         for section in sorted({fact[0] for fact in run}):
             text += section_text(section, sorted(fact for fact in run if fact[0] == section))
     return text
-
-
-def main() -> None:
-    directory = Path(sys.argv[1])
-    files = list(directory.glob("Chart.yaml")) or sorted(directory.glob("*/Chart.yaml"))
-    if not files:
-        sys.exit(f"{directory}: no Chart.yaml in it or in its folders")
-    recorder = Recorder()
-    added: dict[str, dict[str, Record]] = defaultdict(dict)
-    for release in (Release(file.parent) for file in files):
-        name = release.chart["name"]
-        if not (OUTPUT / f"{name}.yaml").exists():
-            sys.exit(f"{release.directory}: '{name}' is not one of Tempo's charts")
-        added[name][release.chart["version"]] = Record(str(release.chart["appVersion"]), recorder.facts(release))
-    for name, records in added.items():
-        output = OUTPUT / f"{name}.yaml"
-        output.write_text(chart_text(name, read_records(output.read_text()) | records))
-
-
-if __name__ == "__main__":
-    main()

@@ -87,11 +87,16 @@ class Reads:
         self.whole: set[Keys] = set()  # with everything below them
         self.tested: set[Keys] = set()
         self.compared: set[tuple[Keys, str]] = set()
+        self.mappings: set[Keys] = set()  # those that are merged with a `dict`, or replaced by one
         self._definitions = definitions
         self._included: set[tuple[str, Possible]] = set()
 
     def add(self, template: str) -> None:
         self._run(parse(template), TOP, {"$": TOP})
+
+    def used_definitions(self) -> str:
+        """A text that differs if one of the included templates does."""
+        return str([self._definitions.get(name) for name in sorted({name for name, _ in self._included})])
 
     def _run(self, actions: list[Action], dot: Possible, variables: dict[str, Possible]) -> None:
         for action in actions:
@@ -103,7 +108,9 @@ class Reads:
             result = self._pipeline(iter(words[start:]), dot, variables)[0]
             if keyword == "range":
                 self.whole.update(values_in(result))
-                result = self._member(result, {ANY_KEY}) | COMPUTED
+                # A loop with one variable over a list that the template spells out sees only the items of that list.
+                is_spelled_out = start <= 2 and all(isinstance(one, Collection) for one in result)
+                result = self._member(result, {ANY_KEY}) | (frozenset() if is_spelled_out else COMPUTED)
             elif keyword:
                 self.tested.update(values_in(result))
             elif not start:
@@ -167,6 +174,8 @@ class Reads:
 
     def _use(self, possible: Possible) -> None:
         self.whole.update(values_in(possible))
+        if any(isinstance(one, Collection) and ANY_KEY not in dict(one.members) for one in possible):
+            self.mappings.update(values_in(possible))
         for one in possible:
             for _, value in one.members if isinstance(one, Collection) else ():
                 self._use(value)

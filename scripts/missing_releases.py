@@ -44,12 +44,11 @@ def missing_of_tempo(repository: str) -> Iterator[str]:
     yield from lines_for("Tempo", {release for release in tagged(repository, "v") - known if release > min(known)})
 
 
-def missing_of_chart(repository: str, records: Path) -> Iterator[str]:
+def missing_of_chart(repository: str, records: Path) -> set[Release]:
     # The section maps each version of Tempo to a list of the chart's versions.
     section = re.split(r"\n(?=\S)", records.read_text().partition("\nreleases:\n")[2])[0]
     known = releases_in(section, r"(\d+)\.(\d+)\.(\d+)(?=[],])")
-    lacking = {release for release in tagged(repository, records.stem + "-") - known if release > min(known)}
-    yield from lines_for(f"chart {records.stem}", lacking)
+    return {release for release in tagged(repository, records.stem + "-") - known if release > min(known)}
 
 
 def main() -> int:
@@ -59,7 +58,7 @@ def main() -> int:
     given = parser.parse_args()
     lines = list(missing_of_tempo(given.tempo))
     for chart in ("tempo", "tempo-distributed"):
-        lines += missing_of_chart(given.charts, CHARTS / f"{chart}.yaml")
+        lines += lines_for(f"chart {chart}", missing_of_chart(given.charts, CHARTS / f"{chart}.yaml"))
     print("\n".join(lines) or "Every release is recorded.")
     return 1 if lines else 0
 

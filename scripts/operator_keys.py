@@ -13,7 +13,7 @@ import yaml  # type: ignore[import-untyped]
 
 RECORDS = Path(__file__).resolve().parent.parent / "src/helm/charts/tempo-operator.keys.yaml"
 # Their keys are Kubernetes' own, which grow with it.
-OF_KUBERNETES = {"affinity", "claims", "env", "envFrom", "podSecurityContext", "tolerations"}
+OF_KUBERNETES = {"affinity", "claims", "env", "envFrom", "podAntiAffinity", "podSecurityContext", "tolerations"}
 
 
 def mappings(schema: dict[str, Any], path: str) -> Iterator[tuple[str, list[str]]]:

@@ -2,12 +2,13 @@
 """Writes the records of a release of Tempo or of its charts, and lists what differs from the records before.
 
     scripts/record.py tempo BINARY MINOR [--fields CONFIG TENANT] [--every N] [--dry-run]
-    scripts/record.py chart DIRECTORY [HELM]
+    scripts/record.py chart CLONE
 
 Tempo runs in a network namespace of its own, with local storage and without usage reports. Nothing is fetched or built.
 `tempo` writes the tables of fields and flags, and records whether Tempo accepts each input of tests/tempo/data, and with which
 warnings. It does not run a complete installation, so it does not update the recordings config_starts, config_running,
 receiver_fields and tenant_limits. Of these, only config_starts has entries for 3.1.
+`chart` records every release that the clone of the charts' repository has a tag for, and the records lack. It needs `helm`.
 The tests hold the program to the records, so each line that is printed is a difference from the program too.
 Exit codes: 0 done, 1 --dry-run found differences, 2 could not run. docs/new-tempo-version.md has the steps around it.
 """
@@ -29,6 +30,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml  # type: ignore[import-untyped]
+from chart_data import OUTPUT
+from record_charts import record_missing
 
 ROOT = Path(__file__).resolve().parents[1]
 DATA = ROOT / "tests/tempo/data"
@@ -243,7 +246,8 @@ def record_tempo(given: argparse.Namespace) -> int:
 
 
 def record_charts(given: argparse.Namespace) -> int:
-    subprocess.run([sys.executable, ROOT / "scripts/chart_data.py", given.directory, given.helm], check=True)
+    for name in ("tempo", "tempo-distributed"):
+        record_missing(given.clone, OUTPUT / f"{name}.yaml")
     return 0
 
 
@@ -259,10 +263,9 @@ def main() -> int:
     either.add_argument("--fields", type=Path, nargs=2, metavar=("CONFIG", "TENANT"),
                         help="its entries for FIELDS and TENANT of scripts/config_schema.py, as JSON")
     either.add_argument("--dry-run", action="store_true", help="only list the differences")
-    chart = commands.add_parser("chart", help="record what unpacked charts do with their values")
+    chart = commands.add_parser("chart", help="record what the missing releases of the charts do with their values")
     chart.set_defaults(run=record_charts)
-    chart.add_argument("directory", help="one unpacked chart with its subcharts, or a directory of several")
-    chart.add_argument("helm", nargs="?", default="helm")
+    chart.add_argument("clone", type=Path, help="a clone of the charts' repository, with its tags")
     given = parser.parse_args()
     if "every" in given and (given.every < 1 or not re.fullmatch(r"\d+\.\d+", given.version)):
         parser.error("--every must be 1 or more, and MINOR like 3.1")
