@@ -75,7 +75,10 @@ spec:
       base=
       in_base() { GIT_TERMINAL_PROMPT=0 timeout 300 git -C "$base" "$@" 2>/dev/null; }
       get_base() {
-        in_base init --quiet && in_base remote add origin "${CI_REPOSITORY_URL:-}" || return
+        # Git fetches only into a repository that uses the same hash function.
+        local hash=sha1
+        if [[ ${commit/fork-point/${CI_COMMIT_SHA:-}} =~ ^.{64}$ ]]; then hash=sha256; fi
+        GIT_DEFAULT_HASH=$hash in_base init --quiet && in_base remote add origin "${CI_REPOSITORY_URL:-}" || return
         if [[ $commit == fork-point ]]; then
           # A shallow clone may end before it, so this fetches the history of both branches without their files.
           in_base fetch --quiet --filter=blob:none origin "+refs/heads/$CI_DEFAULT_BRANCH:refs/default" "$CI_COMMIT_SHA" &&

@@ -109,6 +109,16 @@ def test_a_harmless_change_passes(tmp_path, workflow):
     assert done.returncode == 0 and "team-a" in done.stdout.split("### What changes for tenants")[1], done.stdout
 
 
+@pytest.mark.parametrize("ref", [MERGE, HEAD])
+@pytest.mark.parametrize(("used", "default"), [("sha256", "sha1"), ("sha1", "sha256")])
+def test_the_base_is_found_whichever_hash_function_git_uses(tmp_path, monkeypatch, ref, used, default):
+    with monkeypatch.context() as patched:
+        patched.setenv("GIT_DEFAULT_HASH", used)
+        event = pull_request(tmp_path, {TENANTS: config_map(SHORT)})
+    done = job(tmp_path, event, f'GIT_DEFAULT_HASH={used} check_out . {ref}; echo GIT_DEFAULT_HASH={default} >>"$GITHUB_ENV"')
+    assert done.returncode == 1 and LOSS in done.stdout, done.stdout
+
+
 def test_the_settings_file_of_a_checkout_below_a_path_applies(tmp_path):
     policy = "policy: {tenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 15MB}]}]}\n"
     event = pull_request(tmp_path, {TENANTS: config_map(LONG.replace("15000000", "16000000"))},

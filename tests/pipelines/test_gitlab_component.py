@@ -65,7 +65,7 @@ def pipeline(folder, overrides, base=None, kind="merge request", settings=(), **
     if "CI_MERGE_REQUEST_DIFF_BASE_SHA" in variables:
         variables |= {"CI_PIPELINE_SOURCE": "merge_request_event", "CI_OPEN_MERGE_REQUESTS": "a/b!1"}
     return run("gitlab-ci-local", "--force-shell-executor", *(f"--variable={name}={value}" for name, value in variables.items()),
-               cwd=workspace)
+               cwd=workspace, GIT_DEFAULT_HASH="sha1")
 
 
 def codes(folder):
@@ -103,6 +103,13 @@ def test_an_archive_that_is_not_the_released_one_is_not_run(folder):
 
 @pytest.mark.parametrize("kind", ["merge request", "merged results", "branch", "default branch"])
 def test_a_loss_fails(folder, kind):
+    done = pipeline(folder, SHORT, base=LONG, kind=kind)
+    assert done.returncode == 1 and LOSS in done.stdout, done.stdout
+
+
+@pytest.mark.parametrize("kind", ["merge request", "branch"])
+def test_a_loss_fails_in_a_repository_that_uses_sha_256(folder, monkeypatch, kind):
+    monkeypatch.setenv("GIT_DEFAULT_HASH", "sha256")
     done = pipeline(folder, SHORT, base=LONG, kind=kind)
     assert done.returncode == 1 and LOSS in done.stdout, done.stdout
 

@@ -92,6 +92,8 @@ runs:
         GIT_CONFIG_VALUE_0="Authorization: basic $(printf 'x-access-token:%s' "$TOKEN" | base64 -w0)"
         export GIT_CONFIG_VALUE_0
         server=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
+        # Git fetches only into a repository that uses the same hash function.
+        if ((${#COMMIT} == 64)); then export GIT_DEFAULT_HASH=sha256; else export GIT_DEFAULT_HASH=sha1; fi
 
         # Even a shallow clone names the parents of its commit.
         parents_of() { git -C "$1" cat-file -p HEAD | sed -n '/^$/q; s/^parent //p'; }
