@@ -45,8 +45,9 @@ class Prediction:
 
     def holds(self, condition: str) -> bool:
         path, _, word = condition.lstrip("!").partition("=")
-        value = at(self.values, split(path))
-        return (value == word if word else bool(value)) != condition.startswith("!")
+        value = at(self.values, split(path.removesuffix("?")))
+        is_true = value is not None if path.endswith("?") else bool(value)
+        return (value == word if word else is_true) != condition.startswith("!")
 
     def filled(self, field: Any) -> Any:
         if isinstance(field, list):
@@ -83,8 +84,9 @@ def rendered_files(rendered: str) -> Values:
     """Tempo's two files and its containers, in the form of a prediction."""
     files = {name: load(text) for manifest in yaml.load_all(rendered, yaml.CSafeLoader) for holder in ("data", "stringData")
              for name, text in (at(manifest, (holder,)) or {}).items() if name in ("tempo.yaml", "overrides.yaml")}
-    return files | {"containers": {container["name"]: {"tag": container["image"].rpartition(":")[2], "flags": planted_flags(container["args"])}
-                                   for container in tempo_containers(rendered)}}
+    containers = {container["name"]: {"tag": container["image"].rpartition(":")[2], "flags": planted_flags(container["args"])}
+                  for container in tempo_containers(rendered)}
+    return files | {"containers": containers}
 
 
 def comparable(tree: Any) -> dict[Keys, str]:
@@ -138,6 +140,13 @@ def differences(release: Release, record: Record, values: Values) -> Iterator[st
             yield f"{keys[0]}: {'.'.join(keys[1:])} is {real.get(keys, 'not set')}, but the record says {predicted.get(keys, 'not set')}"
 
 
+def unrecorded_values(release: Release, record: Record) -> list[str]:
+    """The values that the template of tempo.yaml uses, and that no field or condition of the record names."""
+    named = {split(path) for path in re.findall(r"[\w.]+", str(section(record, "fields")))}
+    return sorted(".".join(keys) for keys in release.reads([release.defaults["config"]]).whole
+                  if not FIXED.match(".".join(keys)) and not any(keys[:end + 1] in named for end in range(len(keys))))
+
+
 def check_record(release: Release, record: Record) -> None:
     """Raises ValueError unless the record is right for the chart's own CI values, and for the planted changes."""
     own = [(f"ci/{file.name}", load(file.read_text()) or {}) for file in sorted(release.directory.glob("ci/*.yaml"))]
@@ -145,3 +154,5 @@ def check_record(release: Release, record: Record) -> None:
         below = {key: defaults for key, defaults in SUBCHART_DEFAULTS.items() if key in values}
         if wrong := list(differences(release, record, merged(below, values))):
             raise ValueError("\n  ".join([f"{release.directory.name}: the record does not predict what Helm renders for {name}", *wrong]))
+    if lacking := unrecorded_values(release, record):
+        raise ValueError(f"{release.directory.name}: the record does not say what becomes of " + ", ".join(lacking))

@@ -253,32 +253,37 @@ class ConfigProbe:
                     yield keys, re.sub(r"'@([\w.]+)'", lambda part: str(at(self.release.defaults, tuple(part[1].split(".")))), text)
 
 
-def condition(change: Change, *, holds: bool) -> str:
+def condition(change: Change, reads: Reads, *, holds: bool) -> str:
     keys, state = change
     is_negated = holds == (state is False)
-    return "!" * is_negated + ".".join(keys) + (f"={state}" if isinstance(state, str) else "")
+    return "!" * is_negated + ".".join(keys) + (f"={state}" if isinstance(state, str) else "?" * (keys in reads.tested_for_nil))
 
 
 def config_fields(probe: ConfigProbe) -> set[Fact]:
-    """Changes one more switch in each scenario that gave a new field. The changes that remove a field are conditions, too."""
+    """Changes one more switch in each scenario that gave a new field. The changes that remove a field are conditions, too.
+
+    So it does in each scenario that only chooses a branch by a word, because all fields of the branch may be behind another switch.
+    """
     changes = probe.changes
+    selectors = {keys for keys, state in changes if isinstance(state, str)}
     rendered: dict[Scenario, frozenset[Field]] = {frozenset(): probe.render([frozenset()])[0]}
     smallest: dict[Field, list[Scenario]] = defaultdict(list)
     level = list(rendered)
     while level:
         larger: set[Scenario] = set()
         for scenario in level:
-            for field in rendered[scenario]:
-                if not any(other <= scenario for other in smallest[field]):
-                    smallest[field].append(scenario)
-                    larger |= {scenario | {change} for change in changes if change[0] not in dict(scenario)}
+            new = [field for field in rendered[scenario] if not any(other <= scenario for other in smallest[field])]
+            for field in new:
+                smallest[field].append(scenario)
+            if new or (len(scenario) == 1 and dict(scenario).keys() <= selectors):
+                larger |= {scenario | {change} for change in changes if change[0] not in dict(scenario)}
         level = sorted(larger, key=lambda scenario: sorted(map(str, scenario)))
         rendered |= zip(level, probe.render(level) if level else [], strict=True)
     facts = set()
     for field, scenarios in smallest.items():
         for scenario in scenarios:
-            needed = [condition(change, holds=True) for change in scenario]
-            needed += [condition(change, holds=False) for change in changes
+            needed = [condition(change, probe.reads, holds=True) for change in scenario]
+            needed += [condition(change, probe.reads, holds=False) for change in changes
                        if field not in rendered.get(scenario | {change}, [field])]
             facts.add(("fields", " ".join(sorted(needed)), json.dumps([".".join(field[0]), json.loads(field[1])])))
     return facts

@@ -81,7 +81,7 @@ def charts_that_need(shape: Shape, charts: list[Path], *, before: bool | None) -
 
 def read_shapes(text: str, versions: list[str]) -> dict[Shape, set[str]]:
     """The reverse of shapes_text."""
-    needed = defaultdict(set)
+    needed: dict[Shape, set[str]] = defaultdict(set)
     for words, sections in (load(text) or {}).items():
         first, last = map(numbers, re.findall(r"=([\d.]+)", words))
         for shape in (Shape(section, switches, path) for section, groups in sections.items() for switches, paths in groups.items()

@@ -86,6 +86,7 @@ class Reads:
         self.named: set[Keys] = set()
         self.whole: set[Keys] = set()  # with everything below them
         self.tested: set[Keys] = set()
+        self.tested_for_nil: set[Keys] = set()  # Their zero counts as a value.
         self.compared: set[tuple[Keys, str]] = set()
         self.mappings: set[Keys] = set()  # those that are merged with a `dict`, or replaced by one
         self._definitions = definitions
@@ -163,6 +164,8 @@ class Reads:
     def _test(self, function: str, arguments: Possible) -> None:
         words = names_in(arguments) - {ANY_KEY} if function in ("eq", "ne") else set()
         self.compared.update((keys, word) for keys in values_in(arguments) for word in words)
+        if function == "kindIs" and "invalid" in arguments:
+            self.tested_for_nil.update(values_in(arguments))
         if not words:
             self.tested.update(values_in(arguments))
 

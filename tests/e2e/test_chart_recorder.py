@@ -3,18 +3,16 @@
 import json
 import os
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
-from harness.tools import tool
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "scripts"))
 from chart_data import Record, chart_text, read_records
+from harness.tools import tool
 from record_charts import record_missing
 
 CONFIG = """\
 {{- if not (has (.Values.tempo.mode | default "a") (list "a" "b")) }}{{ fail "no such mode" }}{{ end }}
+mode: {{ .Values.tempo.mode }}
 {{- $scheduler := dict "compaction" (dict "block_retention" .Values.tempo.retention) }}
 {{- with .Values.tempo.scheduler }}{{ $scheduler = mergeOverwrite $scheduler (deepCopy .) }}{{ end }}
 backend_worker:
@@ -78,7 +76,8 @@ def test_a_missing_release_is_recorded_although_it_refuses_markers_and_merges_ma
     ({"config": CONFIG.replace(".Values.tempo.storage", '(omit .Values.tempo.storage "trace")')}, "storage.trace.s3.bucket is not set"),
     ({"template": TEMPLATE.replace(".Values.tempo.per_tenant_overrides", "dict")}, "overrides.planted"),
     ({"template": TEMPLATE.replace("kind: ConfigMap", "kind: ConfigMap\nsize: {{ len .Values }}"), "own_values": "new: 1"}, "reads a key"),
-], ids=["retention", "bucket", "tenant", "key"])
+    ({"config": CONFIG + "{{ if .Release.IsUpgrade }}port: {{ .Values.tempo.port }}{{ end }}"}, "becomes of tempo.port"),
+], ids=["retention", "bucket", "tenant", "key", "rare branch"])
 def test_nothing_is_written_if_helm_contradicts_the_record(tmp_path, output, chart, words):
     before = output.read_text()
     with pytest.raises(ValueError, match=words):
