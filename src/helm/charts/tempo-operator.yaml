@@ -3,8 +3,8 @@
 #
 # A field is left out if its value is not set, and a later row wins. Names, TLS and constants that no rule reads are left out.
 # The conditions `newerOperator` and `tempo3` are for later versions. Their files are not known, so they are assumed to work.
-version: 0.22.0
-tempo: 2.10.8
+version: 0.24.0
+tempo: 2.10.10
 both:
   defaults:
     spec.timeout: 30s

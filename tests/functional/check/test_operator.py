@@ -43,6 +43,7 @@ def losses(folder, before, after):
 @pytest.mark.parametrize("changes", [
     SCOPED, {"spec.size": "1x.small"}, tenant(key="id-7"), {"spec.timeout": "90s", "spec.retention.global.traces": "0s"},
     {"spec.extraConfig.tempo.server.http_listen_conn_limit": "${MOST}"},
+    {"status.operatorVersion": "0.24.0", "spec.template.querier.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution": [{}]},
     {"spec.size": "1x.small", "spec.extraConfig.tempo.overrides.max_search_duration": "9h"}], ids=str)
 def test_what_runs_has_no_finding(tmp_path, changes):
     assert found_in(tmp_path, changed(changes)) == []
