@@ -208,8 +208,19 @@ bool clearly_deploys_tempo(std::string_view text) {
   return has_match(text, installs) || has_match(text, runs) || (has_list && has_match(text, lists));
 }
 
+// Returns whether a file that a search found is another tool's, although it mentions Tempo and has
+// a key named `kind`, as the report of an image scanner may.
+bool is_foreign_data(const FileToExamine& file) {
+  return file.chosen == Chosen::by_search &&
+         !(has_any_word(file.text, {"apiVersion"}) &&
+           has_any_word(file.text, {"tempo.yaml", "overrides.yaml", "config.file", "HelmRelease",
+                                    "tempo.grafana.com/", "tempo-admission.io/"}));
+}
+
 Content classify_unparsable_file(const FileToExamine& file, const Diagnostic& parse_error) {
-  const Content content = classify_by_text(file);
+  Content content = classify_by_text(file);
+  if (content == Content::manifests && is_parser_limit_error(parse_error) && is_foreign_data(file))
+    content = Content::unreadable;
   const bool is_undecided = content == Content::other || content == Content::unreadable;
   if (!is_undecided) return content;
   if (!is_parser_limit_error(parse_error))
@@ -395,10 +406,12 @@ FileFacts examine_file(const FileToExamine& file) {
   documents.add(name, sanitized_text ? *sanitized_text : file.text);
   FileFacts facts = extract_declarations_and_references(name, documents);
   facts.is_named = file.chosen == Chosen::by_name;
-  if (const Documents::Parsed& parsed = documents.parsed(name))
+  if (const Documents::Parsed& parsed = documents.parsed(name)) {
     classify_parsed_file(*parsed, file, facts);
-  else
+  } else {
     facts.content = classify_unparsable_file(file, parsed.error());
+    facts.exceeds_limits = is_parser_limit_error(parsed.error());
+  }
   facts.references = find_addresses(name, documents);
   // If the file declares access tokens, also search for NetworkPolicies and Ingresses. They decide
   // whether clients can bypass the tokens, but need not mention Tempo.

@@ -157,7 +157,9 @@ void add_standalone_files(const Repository& repository, const std::set<std::stri
       unread_files.push_back(make_unrendered_template_gap(facts.file));
     else if (kind == Content::unreadable)
       unread_files.push_back(
-          {.place = {facts.file}, .reason = "is not valid YAML", .kind = GapKind::file});
+          {.place = {facts.file},
+           .reason = facts.exceeds_limits ? "is too large to be read" : "is not valid YAML",
+           .kind = GapKind::file});
     else if (is_for_other_chart(facts, repository))
       unread_files.push_back(make_unknown_chart_gap({facts.file}));
     else

@@ -189,6 +189,7 @@ struct FileFacts {
   // True if the file's Services were left out of `declared` to save memory. That happens if the
   // file has no Tempo container.
   bool has_services = false;
+  bool exceeds_limits = false;  // The file is too large or too complex to be parsed.
   bool has_post_build = false;
   // The directories that the file's Flux or Argo CD objects deploy. The flag is true for Flux,
   // which builds any directory with kustomize. Argo CD does so only if the directory has a
