@@ -35,18 +35,21 @@ constexpr std::array<std::string_view, 2> shard_paths = {
     "query_frontend.trace_by_id.concurrent_shards", "query_frontend.trace_by_id.query_shards"};
 
 // Since 3.1 the number of blocks decides the number of shards, unless this field is 0.
+constexpr std::string_view blocks_per_shard = "query_frontend.trace_by_id.blocks_per_shard";
+
 bool shards_by_blocks(const ConfigReading& reading) {
-  return reading.number("query_frontend.trace_by_id.blocks_per_shard").value_or(0) != 0;
+  return reading.number(blocks_per_shard).value_or(0) != 0;
 }
 
 void check_query_shards(const ConfigReading& reading) {
   if (!shards_by_blocks(reading) ||
       reading.number(shard_paths[1]) == reading.default_number(shard_paths[1]))
     return;
-  reading.warn(code::config_query_shards, {shard_paths[1]},
-               {"'query_shards' has no effect: since Tempo 3.1, 'blocks_per_shard' decides",
-                "remove the line, or write blocks_per_shard: 0 beside it, which older versions "
-                "refuse"});
+  reading.warn(
+      code::config_query_shards, {shard_paths[1]},
+      Message{"'query_shards' has no effect: since Tempo 3.1, 'blocks_per_shard' decides",
+              "remove the line, or set " + in_quotes(blocks_per_shard) + " to 0, which 3.0 refuses"}
+          .about({blocks_per_shard}));
 }
 
 void check_concurrent_shards(const ConfigReading& reading) {
