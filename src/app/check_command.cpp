@@ -375,6 +375,7 @@ int run_with_base(CheckCommand command, const policy::Policy& policy) {
     before = read_base(with_settings_of_base(moved), old_policy, old);
   });
   if (!visited) return end_before_judging(command, {visited.error().message});
+  tree->reuse_guessed_charts(before, command.options);
   return report_changes(command, policy, *tree, std::move(before), old);
 }
 

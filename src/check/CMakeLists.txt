@@ -7,6 +7,7 @@ add_room(check
     compare/failing_probes.cpp
     compare/harmful_edits.cpp
     compare/hidden_errors.cpp
+    compare/newer_charts.cpp
     compare/pairing.cpp
     compare/unjudged_changes.cpp
     compare/unpinned_charts.cpp

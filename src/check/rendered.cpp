@@ -174,6 +174,7 @@ class RenderingDiscovery {
       if (declared.provisioning.is_used()) installation.provisioning = declared.provisioning;
       if (installation.tempo_version.empty()) installation.tempo_version = declared.tempo_version;
       installation.gaps.insert(installation.gaps.end(), render.gaps.begin(), render.gaps.end());
+      installation.set_aside_unknown_tool_keys();
       for (const discovery::TempoFile& file : installation.files)
         if (file.object.empty())
           rendered_files_.covered.insert(render.sources.emplace_back(file.file));

@@ -1,8 +1,8 @@
 embed_texts(
   OUT ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
   NAMESPACE tempo_admission::helm
-  FILES charts/tempo.yaml charts/tempo.reported.yaml charts/tempo-distributed.yaml charts/tempo-distributed.reported.yaml
-        charts/tempo.shapes.yaml charts/tempo-distributed.shapes.yaml charts/tempo-operator.yaml charts/tempo-operator.keys.yaml)
+  FILES charts/tempo.yaml charts/tempo-distributed.yaml charts/tempo.shapes.yaml charts/tempo-distributed.shapes.yaml
+        charts/tempo-operator.yaml charts/tempo-operator.keys.yaml)
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp PROPERTIES COMPILE_OPTIONS -Wno-overlength-strings)
 
 add_room(helm

@@ -46,12 +46,15 @@ Value replace_placeholders_with_values(Value field, const ChartValues& values, P
   return value;
 }
 
+std::string_view path_in(std::string_view condition) {
+  return condition.substr(0, condition.find_first_of("=?"));
+}
+
 // Returns the user's key that satisfies one of the field's conditions, or null if only chart
 // defaults do.
 const Member* find_user_key_enabling_field(const ChartField& field, const Value& users) {
   for (const std::string_view condition : field.conditions)
-    if (const Member* user_key = member_at(users, condition.substr(0, condition.find('='))))
-      return user_key;
+    if (const Member* user_key = member_at(users, path_in(condition))) return user_key;
   return nullptr;
 }
 
@@ -84,7 +87,7 @@ ValuesKey find_values_key(std::string_view path, const ChartValues& values,
     if (!(std::string(path) + '.').starts_with(std::string(field.path) + '.')) continue;
     const auto source = source_of(*field.value);
     const auto unmet = std::ranges::find_if(field.conditions, [&](std::string_view condition) {
-      return condition != source && !values.hold({condition});
+      return path_in(condition) != source && !values.hold({condition});
     });
     const auto key = std::string(source).append(path.substr(field.path.size()));
     if (unmet == field.conditions.end()) {
@@ -126,7 +129,8 @@ bool ChartValues::hold(const Conditions& conditions) const {
     const bool is_negated = condition.starts_with('!');
     if (is_negated) condition.remove_prefix(1);
     const auto equals = condition.find('=');
-    const yaml::Value value = at(condition.substr(0, equals));
+    const yaml::Value value = at(path_in(condition));
+    if (condition.ends_with('?')) return is_null(value) == is_negated;
     const bool holds = equals == std::string_view::npos
                            ? is_true(&value)
                            : string_of(&value) == condition.substr(equals + 1);

@@ -38,33 +38,25 @@ Value read_embedded_chart_data(const std::string& file) {
   return data;
 }
 
-// Returns the entries of a charts/*.yaml file whose keys are ranges of chart versions. These are
-// all entries after `releases`.
-std::span<const Member> version_ranges_in(const Value& data) {
-  return {std::ranges::find(data.members, "releases", &Member::key) + 1, data.members.end()};
-}
-
 bool is_chart_version_at_least(std::string_view label, const ChartRelease& release) {
   return is_in_range(label, joined(std::array{release.name, release.version}, " >="));
 }
 
-// The built-in data about one chart, from its three files in charts/.
+// The built-in data about one chart, from its two files in charts/.
 struct BuiltInChartData {
   explicit BuiltInChartData(std::string_view chart)
       : name(chart),
         data(read_embedded_chart_data(std::string(chart) + ".yaml")),
-        reported(read_embedded_chart_data(std::string(chart) + ".reported.yaml")),
         shapes(read_embedded_chart_data(std::string(chart) + ".shapes.yaml")) {
     for (const Member& tempo : members_at(data, "releases"))
       for (const Value& version : tempo.value.items)
         releases.push_back({.name = name, .version = string_of(&version), .tempo = tempo.key});
-    for (const Member& tempo : members_at(reported, "releases"))
-      for (const Value& version : tempo.value.items)
-        add_user_reported_release(
-            {.name = name, .version = string_of(&version), .tempo = tempo.key});
   }
 
-  [[nodiscard]] std::span<const Member> ranges() const { return version_ranges_in(data); }
+  // Returns the entries whose keys are ranges of chart versions. These are all but `releases`.
+  [[nodiscard]] std::span<const Member> ranges() const {
+    return std::span(data.members).subspan(1);
+  }
 
   [[nodiscard]] std::span<const ChartRelease> releases_up_to_version(std::string_view label) const {
     const auto is_reached = [label](const ChartRelease& release) {
@@ -73,21 +65,8 @@ struct BuiltInChartData {
     return {releases.begin(), std::ranges::partition_point(releases, is_reached)};
   }
 
-  // Inserts a chart version from the .reported.yaml file, unless `releases` already has that
-  // version.
-  void add_user_reported_release(ChartRelease release) {
-    const std::string label = release.label();
-    const auto earlier = releases_up_to_version(label);
-    if (earlier.back().version == release.version) return;
-    const auto covers_release = [&](const Member& range) { return is_in_range(label, range.key); };
-    release.known = std::ranges::any_of(version_ranges_in(reported), covers_release) ? Known::config
-                                                                                     : Known::tempo;
-    releases.insert(releases.begin() + std::ssize(earlier), std::move(release));
-  }
-
   std::string_view name;
   Value data;
-  Value reported;
   Value shapes;
   std::vector<ChartRelease> releases;  // oldest first; only names and versions are set
 };
@@ -106,10 +85,6 @@ std::span<const ChartRelease> chart_releases_up_to_version(std::string_view labe
   return built_in_chart_data_for(label).releases_up_to_version(label);
 }
 
-std::string_view major_version_of(const ChartRelease& release) {
-  return release.version.substr(0, release.version.find('.'));
-}
-
 std::vector<std::string_view> strings_at(const Value& value, std::string_view path) {
   std::vector<std::string_view> strings;
   for (const Value& item : items_at(value, path)) strings.push_back(string_of(&item));
@@ -124,9 +99,9 @@ void apply_version_range_data(const Member& range, ChartRelease& release) {
     for (const Value& row : group.value.items)
       release.fields.push_back({string_of(&row.items[0]), &row.items[1], split(group.key, ' ')});
   for (const Member& container : members_at(range.value, "containers"))
-    release.containers.push_back({container.key, strings_at(container.value, "args"),
-                                  strings_at(container.value, "tag"),
-                                  strings_at(container.value, "if")});
+    release.containers.push_back(
+        {container.key, strings_at(container.value, "args"), strings_at(container.value, "tag"),
+         strings_at(container.value, "if"), members_at(container.value, "flags")});
   for (const Member& default_value : members_at(range.value, "defaults"))
     make_member(release.defaults, default_value.key).value = default_value.value;
 }
@@ -144,9 +119,6 @@ SharedRelease load_release_data(ChartRelease release) {
   const BuiltInChartData& chart = built_in_chart_data_for(release.name);
   for (const Member& range : chart.ranges())
     if (is_in_range(label, range.key)) apply_version_range_data(range, release);
-  for (const Member& range : version_ranges_in(chart.reported))
-    if (release.known != Known::all && is_in_range(label, range.key))
-      apply_version_range_data(range, release);
   for (const Member& range : chart.shapes.members)
     if (is_in_range(label, range.key)) add_required_value_types(range, release);
   std::ranges::sort(release.fields, {}, [](const ChartField& field) {
@@ -223,32 +195,24 @@ SharedRelease operator_release(std::string_view section) {
   return releases.at(section);
 }
 
-Known known_of(std::string_view label) {
+bool is_recorded(std::string_view label) {
   const auto releases = chart_releases_up_to_version(label);
-  const bool is_listed = !releases.empty() && releases.back().label() == label;
-  return is_listed ? releases.back().known : Known::nothing;
+  return !releases.empty() && releases.back().label() == label;
 }
 
-bool is_past_complete_records(std::string_view label) {
-  const BuiltInChartData& chart = built_in_chart_data_for(label);
-  const auto last = string_of(find_member(chart.reported, "complete_to"));
-  return is_chart_version_at_least(label, {.name = chart.name, .version = last, .tempo = {}});
+bool has_nearest_record(std::string_view label) {
+  return !chart_releases_up_to_version(label).empty();
 }
 
-// An unlisted chart version is assumed to install the same Tempo as the listed version before it.
-// That is also considered certain if the next listed version starts a new major version, because
-// both charts did so when they moved to Tempo 3.
+bool is_at_end_of_records(std::string_view label) {
+  return is_chart_version_at_least(label, known_releases(label).back());
+}
+
 std::string tempo_of(std::string_view label) {
   const auto earlier = chart_releases_up_to_version(label);
   if (earlier.empty()) return std::string(tempo_before_records);
-  const ChartRelease& nearest = earlier.back();
-  const auto later = known_releases(nearest.name).subspan(earlier.size());
-  const bool is_enclosed =
-      !later.empty() &&
-      (later[0].tempo == nearest.tempo || major_version_of(later[0]) != major_version_of(nearest));
-  const bool is_settled =
-      nearest.label() == label || is_enclosed || !is_past_complete_records(label);
-  return std::string(nearest.tempo) + (is_settled ? "" : " or later");
+  const bool may_be_later = is_at_end_of_records(label) && !is_recorded(label);
+  return std::string(earlier.back().tempo) + (may_be_later ? " or later" : "");
 }
 
 std::span<const ChartRelease> known_releases(std::string_view name) {
@@ -260,7 +224,6 @@ std::span<const SharedRelease> newest_releases() {
     std::vector<ChartRelease> selected;
     for (const BuiltInChartData& chart : all_built_in_chart_data())
       for (const ChartRelease& release : chart.releases) {
-        if (release.known < Known::config) continue;
         if (!selected.empty() && selected.back().name == release.name &&
             selected.back().tempo_minor() == release.tempo_minor())
           selected.pop_back();
@@ -275,8 +238,6 @@ std::span<const SharedRelease> newest_releases() {
 
 const ChartRelease& listed_release_for(std::string_view name, std::string_view minor) {
   const auto newest_first = known_releases(name) | std::views::reverse;
-  for (const ChartRelease& release : newest_first)
-    if (release.tempo_minor() == minor && release.known >= Known::config) return release;
   const auto match = std::ranges::find(newest_first, minor, &ChartRelease::tempo_minor);
   return match == newest_first.end() ? newest_first.front() : *match;
 }

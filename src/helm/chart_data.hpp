@@ -6,18 +6,14 @@
 // Every other key is a range of chart versions, with the facts that apply to all of them:
 //   keys        the keys of each mapping; a mapping that is not listed is free-form
 //   fields      the fields of tempo.yaml, grouped by their conditions
-//   containers  the values that hold the flags and the image tag of each Tempo container
+//   containers  the values that hold the flags and the image tag of each Tempo container, and the
+//               `flags` that the chart adds to it, grouped by their condition
 //   defaults    the chart's default values, as far as `fields` and `containers` need them
 //   templates   the digest of the chart's default `config`
 //
 // charts/*.shapes.yaml, from scripts/chart_shapes.py, has similar ranges:
 //   blocks            keys that must be a mapping or Helm fails, grouped by their condition
 //   mappings, lists   keys that must have that shape, or be empty or false
-//
-// charts/*.reported.yaml has the same form. It lists chart versions that are known only from users'
-// reports, not from the chart's files. Each is treated like the last version before it in
-// charts/*.yaml. A range there adds what users have described of the tempo.yaml of those versions.
-// Every chart version up to `complete_to` is listed in one of the two files.
 #pragma once
 
 #include <cstdint>
@@ -34,8 +30,8 @@
 
 namespace tempo_admission::helm {
 
-// The condition "PATH" holds if a template's `if` treats that value as true, and "PATH=WORD" if the
-// value equals WORD. A leading "!" negates it.
+// The condition "PATH" holds if a template's `if` treats that value as true, "PATH?" if the value
+// is not null, and "PATH=WORD" if it equals WORD. A leading "!" negates it.
 using Conditions = std::vector<std::string_view>;
 
 struct ChartField {
@@ -53,6 +49,8 @@ struct ChartContainer {
   // The paths of the values that may hold the image tag. The first that is set wins.
   std::vector<std::string_view> tags;
   Conditions conditions;
+  // Each key is a condition, under which the chart adds the flags in its list.
+  std::span<const yaml::Member> conditional_flags;
 
   // Returns whether the chart's `defaults` block applies to this container's pod.
   [[nodiscard]] bool takes_defaults() const { return is_one_of("defaults.extraArgs", arguments); }
@@ -71,17 +69,12 @@ struct RequiredValueType {
   std::string_view required_switches = {};
 };
 
-// How much is known about a chart version: nothing, the Tempo version that it installs, also its
-// tempo.yaml, or also the keys that it reads.
-enum class Known : std::uint8_t { nothing, tempo, config, all };
-
 // The built-in data about one version of a chart. All views and pointers are valid for the life of
 // the program.
 struct ChartRelease {
   std::string_view name;     // "tempo-distributed"
   std::string_view version;  // "2.26.2"
   std::string_view tempo;    // "2.10.7"
-  Known known = Known::all;
   std::map<std::string_view, std::vector<std::string_view>> keys = {};
   std::vector<ChartField> fields = {};  // nested fields come before their parent mappings
   std::vector<ChartContainer> containers = {};
@@ -117,17 +110,18 @@ using SharedRelease = std::shared_ptr<const ChartRelease>;
 // which they must be applied.
 [[nodiscard]] SharedRelease operator_release(std::string_view section);
 
-[[nodiscard]] Known known_of(std::string_view label);
-[[nodiscard]] inline bool is_recorded(std::string_view label) {
-  return known_of(label) == Known::all;
-}
+// Returns whether the built-in chart data has exactly this version.
+[[nodiscard]] bool is_recorded(std::string_view label);
 
-// Returns whether chart versions after `label` may be missing from the built-in chart data. The
-// data lists every version only up to the one in its `complete_to` key.
-[[nodiscard]] bool is_past_complete_records(std::string_view label);
+// Returns whether the built-in chart data has this version or an earlier one. The nearest of those
+// is then trusted, except that the chart may read more keys.
+[[nodiscard]] bool has_nearest_record(std::string_view label);
+
+// Returns whether `label` is the newest version in the built-in chart data, or a later one.
+[[nodiscard]] bool is_at_end_of_records(std::string_view label);
 
 // Returns the Tempo version that a chart version installs, such as "2.10.7". For a chart version
-// that is newer than the built-in chart data, the result may be a lower bound, such as "3.0.3 or
+// that is newer than the built-in chart data, the result is a lower bound, such as "3.1.2 or
 // later". tempo::parse_version() accepts both forms.
 [[nodiscard]] std::string tempo_of(std::string_view label);
 
@@ -136,11 +130,11 @@ using SharedRelease = std::shared_ptr<const ChartRelease>;
 [[nodiscard]] std::span<const ChartRelease> known_releases(std::string_view name);
 
 // Returns the newest version of each chart for each minor version of Tempo, oldest first within a
-// chart. Only chart versions whose tempo.yaml is known are considered.
+// chart.
 [[nodiscard]] std::span<const SharedRelease> newest_releases();
 
-// Returns the newest chart version that installs Tempo `minor` ("3.0"), preferring those whose
-// tempo.yaml is known. If none installs it, returns the chart's newest version.
+// Returns the newest chart version that installs Tempo `minor` ("3.0"). If none installs it,
+// returns the chart's newest version.
 [[nodiscard]] SharedRelease find_release_for_tempo(std::string_view name, std::string_view minor);
 
 // Like find_release_for_tempo(), but fills in only the name and versions, which is much cheaper.

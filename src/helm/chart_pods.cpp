@@ -15,8 +15,9 @@
 #include "helm/object_metadata.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
-#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/helm/text_search.hpp"
 #include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {
@@ -191,6 +192,32 @@ std::vector<std::string> all_mount_paths(const TempoContainer& tempo) {
   return paths;
 }
 
+// Returns the port of the probe `key` in a chart that merges the probes of `defaults`, `tempo` and
+// the component. A later handler replaces one of another type. Source: tempo.resolveProbe in
+// _helpers.tpl.
+std::optional<ProbedPort> find_port_of_merged_probe(std::string_view key,
+                                                    const ChartContainer& container,
+                                                    const Value& values,
+                                                    std::int64_t default_port) {
+  const Words handlers = {"exec", "grpc", "httpGet", "tcpSocket"};
+  Value pod;
+  Value& probe = make_member(pod, key).value;
+  make_member(probe, "httpGet.path").value.scalar = std::string("/ready");
+  make_member(probe, "httpGet.port").value.scalar = default_port;
+  for (const std::string_view block : {std::string_view("defaults"), std::string_view("tempo"),
+                                       container.top_level_values_key()}) {
+    const Value* layer = find_path(values, path_below(block, key));
+    if (layer == nullptr || (block != "defaults" && !is_true(layer))) continue;
+    if (has_any_path(*layer, handlers))
+      std::erase_if(probe.members, [&](const Member& member) {
+        return is_one_of(member.key, handlers) && find_member(*layer, member.key) == nullptr;
+      });
+    overlay(probe, *layer, Nulls::remove);
+  }
+  if (text_at(probe, "enabled") == "false") return std::nullopt;
+  return find_probed_port(pod, key, {{"http-metrics", default_port}});
+}
+
 }  // namespace
 
 void add_variables_of_chart(const ChartContainer& container, const Installation& installation,
@@ -221,8 +248,7 @@ void describe_pod(const ChartContainer& container, const Installation& installat
     tempo.file_systems.push_back({.path = "/", .access = FileSystem::Access::read_only});
   add_mounts(pod, merge_value_lists_for_container(container, installation, "extraVolumeMounts"),
              tempo.file_systems);
-  if (is_known && !is_after_records(*installation.label) && !asks_for_injection(values))
-    tempo.mount_paths = all_mount_paths(tempo);
+  if (is_known && !asks_for_injection(values)) tempo.mount_paths = all_mount_paths(tempo);
   for (const std::string_view key : probe_keys) {
     const auto path =
         find_values_path_for_container(key.substr(0, key.find('.')), container, values, release);
@@ -244,6 +270,11 @@ std::vector<ProbedPort> probed_ports_of(const ChartContainer& container,
   const Value& values = *installation.values;
   std::vector<ProbedPort> ports;
   for (const std::string_view key : {"readinessProbe", "livenessProbe"}) {
+    if (is_in_range(release.label(), "tempo-distributed >=3.12.0")) {
+      if (auto port = find_port_of_merged_probe(key, container, values, default_port))
+        ports.push_back(*std::move(port));
+      continue;
+    }
     const std::string shared = path_below("tempo", key);
     std::string path = find_values_path_for_container(key, container, values, release);
     if (path.empty()) path = shared;

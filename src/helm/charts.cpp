@@ -6,6 +6,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <set>
 #include <span>
 #include <vector>
@@ -111,9 +112,24 @@ std::optional<std::string> newest_allowed(const ChartVersion& chart) {
   const auto releases = known_releases(name) | std::views::reverse;
   const auto found = std::ranges::find_if(releases, is_allowed, &ChartRelease::version);
   if (found == releases.end()) return std::nullopt;
-  const bool is_open = is_past_complete_records(found->label()) &&
+  const bool is_open = is_at_end_of_records(found->label()) &&
                        std::ranges::any_of(successors_of(found->version), is_allowed);
   return found->label().append(is_open ? or_later : "");
+}
+
+// Counts, for each of Tempo's charts, the outer keys of the values that only that chart reads.
+std::map<std::string_view, std::size_t> count_exclusive_keys(const Value& values) {
+  std::vector<std::string> paths;
+  for (const Member& member : values.members) paths.push_back(member.key);
+  for (const Member& member : members_at(values, "tempo")) paths.push_back("tempo." + member.key);
+  std::map<std::string_view, std::size_t> counts;
+  for (const std::string& path : paths) {
+    std::set<std::string_view> readers;
+    for (const SharedRelease& release : newest_releases())
+      if (release->reads(path)) readers.insert(release->name);
+    if (readers.size() == 1) ++counts[*readers.begin()];
+  }
+  return counts;
 }
 
 }  // namespace
@@ -148,8 +164,10 @@ bool is_unpinned_in_current_repository(const ChartVersion& chart) {
 }
 
 std::optional<std::string> chosen_release(const ChartVersion& chart) {
-  auto label = newest_allowed(chart);
-  return label && nearest_release(*label)->known >= Known::config ? label : std::nullopt;
+  if (auto label = newest_allowed(chart)) return label;
+  auto label = label_of(chart);
+  // A recorded release that is not allowed is one that the former repository does not have.
+  return label && has_nearest_record(*label) && !is_recorded(*label) ? label : std::nullopt;
 }
 
 bool is_recorded(const ChartVersion& chart) {
@@ -157,8 +175,11 @@ bool is_recorded(const ChartVersion& chart) {
   return label && is_recorded(*label);
 }
 
-bool is_after_records(std::string_view label) {
-  return is_past_complete_records(label) && !is_recorded(label);
+bool is_of_unknown_major(const ChartVersion& chart) {
+  const auto label = label_of(chart);
+  if (!label) return false;
+  const ChartRelease& newest = known_releases(*label).back();
+  return is_in_range(*label, std::string(newest.name) + " >=" + successors_of(newest.version)[2]);
 }
 
 std::optional<std::string> label_of(const ChartVersion& chart) {
@@ -167,13 +188,10 @@ std::optional<std::string> label_of(const ChartVersion& chart) {
   if (!wanted) return std::nullopt;
   const auto [major, minor, patch] = wanted->alternatives.back().front().version.numbers;
   const auto version = version_text(major, minor, patch);
-  if (!kube::allows(*wanted, version)) return std::nullopt;
-  return std::string(base_name(chart.name)) + '-' + version;
-}
-
-std::optional<ChartVersion> chart_for(std::string_view name, std::string_view minor) {
-  if (name != single && name != distributed) return std::nullopt;
-  return ChartVersion{std::string(name), std::string(listed_release_for(name, minor).version)};
+  std::string label = std::string(base_name(chart.name)) + '-' + version;
+  if (kube::allows(*wanted, version)) return label;
+  // A pre-release or a constraint such as ">4.7.0" does not allow the version that it names.
+  return is_at_end_of_records(label) ? std::optional(label.append(or_later)) : std::nullopt;
 }
 
 std::string advice_on_chart(std::string_view name, std::string_view minor) {
@@ -268,20 +286,14 @@ bool names_tokens_passwords(const Value& values) {
 // One key of the other chart is a common mistake, and proves nothing.
 bool fits_other_chart(const yaml::Value& values, std::string_view name) {
   if (!is_in_table(name) || name == tenants_chart) return false;
-  std::vector<std::string> paths;
-  for (const yaml::Member& member : values.members) paths.push_back(member.key);
-  for (const yaml::Member& member : members_at(values, "tempo"))
-    paths.push_back("tempo." + member.key);
-  std::size_t only_other = 0;
-  for (const std::string& path : paths) {
-    std::set<std::string_view> readers;
-    for (const SharedRelease& release : newest_releases())
-      if (release->reads(path)) readers.insert(release->name);
-    if (readers.size() != 1) continue;
-    if (readers.contains(name)) return false;
-    ++only_other;
-  }
-  return only_other > 1;
+  auto counts = count_exclusive_keys(values);
+  return counts[name] == 0 && counts[name == single ? distributed : single] > 1;
+}
+
+bool leans_to_single_binary(const Value& values) {
+  if (!has_any_path(values, {"tempo.retention", "persistence"})) return false;
+  auto counts = count_exclusive_keys(values);
+  return 2 * counts[single] >= counts[distributed];
 }
 
 }  // namespace tempo_admission::helm

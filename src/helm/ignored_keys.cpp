@@ -182,18 +182,6 @@ std::optional<std::string> suggest_key_for_tenant_overrides(const IgnoredKey& ke
   return std::nullopt;
 }
 
-// Advises removing the key, unless it is a field that only a later Tempo release has. Such a key
-// may be worth keeping: if the chart version is not pinned, Helm may install a chart that passes it
-// on.
-std::string hint_to_remove_key(const IgnoredKey& key, const ChartContext& context) {
-  const ChartRelease& release = *context.values.release;
-  const std::string field = to_config_field_path(key);
-  const bool is_newer = !context.has_field(field, release.tempo) &&
-                        context.has_field(field, known_releases(release.name).back().tempo);
-  return is_newer ? "keep it if you install a later chart, whose Tempo has this field"
-                  : "remove it";
-}
-
 // Returns whether the key sets a non-default listen port. Moving such a key to where the chart
 // reads it would make Tempo unreachable, because the chart's Services keep the default ports.
 bool would_change_listen_port(const IgnoredKey& key, const ChartRelease& release) {
@@ -266,7 +254,7 @@ std::string hint_for_intended_key(const IgnoredKey& key, const ChartContext& con
             hint_to_move_value(child.value, find_same_key_elsewhere(part, release), context))
       return "for " + in_quotes(context.root + part.path()) + ", " + *advice;
   }
-  return hint_to_remove_key(key, context);
+  return "remove it";
 }
 
 // Returns the hint for an ignored key. Non-default listen ports would break the chart's Services,

@@ -24,6 +24,8 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/texts.hpp"
@@ -91,11 +93,8 @@ std::size_t count_ignored_keys(const ChartValues& values) {
 // Builds the tempo.yaml files of one installation.
 class ConfigWriter {
  public:
-  ConfigWriter(const Installation& installation, const Texts& texts, HasField has_field)
-      : installation_(installation),
-        user_values_(*installation.values),
-        texts_(texts),
-        has_field_(has_field) {}
+  ConfigWriter(const Installation& installation, const Texts& texts)
+      : installation_(installation), user_values_(*installation.values), texts_(texts) {}
 
   // Returns a file with its metadata filled in, but no content.
   [[nodiscard]] TenantFile make_empty_file(const ChartValues& values) const {
@@ -107,7 +106,7 @@ class ConfigWriter {
     file.chart = installation_.label.value_or("");
     file.tempo = running_tempo(installation_, values, texts_);
     file.text = "{}\n";
-    file.is_exact = installation_.label && known_of(*installation_.label) >= Known::config;
+    file.is_exact = installation_.label && has_nearest_record(*installation_.label);
     file.is_whole = installation_.is_complete && (installation_.is_named || file.is_exact);
     file.is_config_map = string_of(find_path(user_values_, "configStorageType")) != "Secret";
     return file;
@@ -134,7 +133,6 @@ class ConfigWriter {
     }
     Passage passage(texts_);
     Value config = chart_config(values, fields, passage);
-    if (is_after_records(file.chart)) add_guessed_fields_for_unknown_keys(values, fields, config);
     if (Value part = values.at(structured_config_key);
         values.release->reads(structured_config_key) && !is_null(part) && passage.pass(part, ""))
       overlay(config, std::move(part), Nulls::replace);
@@ -172,23 +170,6 @@ class ConfigWriter {
     if (!yaml_text.starts.empty()) file.origin = origin_of(yaml_text, texts_);
   }
 
-  // Guesses the fields of a chart version that is newer than the built-in chart data. An unknown
-  // values key is assumed to be copied into tempo.yaml like its sibling keys, provided that Tempo
-  // has the field.
-  void add_guessed_fields_for_unknown_keys(const ChartValues& values,
-                                           std::span<const ChartField> fields,
-                                           Value& config) const {
-    const auto parent_of = [](std::string_view path) { return path.substr(0, path.rfind('.')); };
-    for (const IgnoredKey& key : ignored_keys(values)) {
-      const auto sibling = std::ranges::find(fields, key.parent, [&](const ChartField& field) {
-        return parent_of(source_of(*field.value));
-      });
-      if (sibling == fields.end() || key.parent.empty()) continue;
-      const std::string field = path_below(parent_of(sibling->path), key.member->key);
-      if (has_field_(field, values.release->tempo)) make_member(config, field) = *key.member;
-    }
-  }
-
   [[nodiscard]] std::function<ValuesKey(std::string_view)> make_field_to_values_key_lookup(
       const ChartValues& values, std::vector<ChartField> fields) const {
     return [values, fields = std::move(fields), root = installation_.root,
@@ -204,7 +185,6 @@ class ConfigWriter {
   const Installation& installation_;
   const Value& user_values_;
   const Texts& texts_;
-  HasField has_field_;
 };
 
 // Renders the installation's tempo.yaml into `result.configs`. At least one file is always added,
@@ -235,14 +215,14 @@ void add_config_files(const ConfigWriter& writer, const std::vector<ChartValues>
 }
 
 std::optional<Diagnostic> predict_chart_validation_error(const ChartValues& values,
+                                                         const std::string& chart,
                                                          Position position) {
   for (const auto& [charts, conditions, message, hint] : refusals) {
     if (!is_in_range(values.release->label(), charts) ||
         !values.hold({conditions[0], conditions[1]}))
       continue;
     auto refusal = diagnostic(code::values_not_rendered, position,
-                              "the chart " + values.release->label() + ' ' + std::string(message),
-                              std::string(hint));
+                              "the chart " + chart + ' ' + std::string(message), std::string(hint));
     refusal.tempo_fatal = Fatal::start;
     if (conditions[1].starts_with('!')) refusal.cause = Cause::missing;
     return refusal;
@@ -282,57 +262,69 @@ std::string effective_tempo_version(const TenantFile& file, const ChartContext& 
                                                      : "";
 }
 
-// Returns whether the exact chart version and all of its values are known. This requires a
-// directory search, because only that can show that no further values file exists.
+bool has_chart_record(const Installation& installation) {
+  return installation.label && has_nearest_record(*installation.label);
+}
+
+// Returns whether the chart version and all of its values are known. This requires a directory
+// search, because only that can show that no further values file exists.
 bool is_installation_fully_known(const Installation& installation, const Settings& settings) {
-  return settings.is_search && installation.is_complete && installation.label &&
-         is_recorded(*installation.label);
+  return settings.is_search && installation.is_complete && has_chart_record(installation);
 }
 
-// Returns whether the chart's name is specified but its version is open, so that Helm may install a
-// version that is missing from the built-in chart data.
-bool is_unpinned(const Installation& installation) {
-  return installation.is_named && (!installation.label || installation.label->ends_with(or_later));
+// Returns whether Helm may install a version of the chart that is newer than its nearest record.
+bool may_be_newer_than_record(const Installation& installation) {
+  if (!installation.label) return installation.is_named;
+  return has_chart_record(installation) && !is_recorded(*installation.label);
 }
 
-bool is_chart_newer_than_built_in_data(const Installation& installation) {
-  return installation.label && is_after_records(*installation.label);
+// For a key that the nearest record ignores, returns whether the installed chart ignores it too. A
+// newer chart is assumed to do so only if the key looks removed, misplaced or mistyped. Without a
+// version, a removed key proves nothing, because an older chart may be installed.
+bool is_ignored_by_installed_chart(const IgnoredKey& key, const Installation& installation,
+                                   const ChartRelease& nearest) {
+  if (!may_be_newer_than_record(installation)) return has_chart_record(installation);
+  return (installation.label || is_ignored_by_all_chart_versions(key, nearest)) &&
+         is_likely_ignored_by_future_charts(key, nearest);
 }
 
-// Reports the keys that the chart in `context` ignores. If the built-in chart data lacks the
-// installed chart version, a key is reported only in these cases:
-//  - The installed version reads the key, but the upgrade target does not.
-//  - The chart version is not pinned, and no known version reads the key.
-//  - The version is newer than the data, and the key looks removed, misplaced or mistyped.
+// Reports the keys that the chart in `context` ignores. With --upgrade, that is not the `current`
+// chart, and the keys that only the current one reads are reported in any case.
 void report_ignored_keys(const Installation& installation, const ChartValues& current,
                          const ChartContext& context, Diagnostics& findings) {
-  const bool is_known = installation.label && is_recorded(*installation.label);
-  const auto is_never_used = [&](const IgnoredKey& key) {
-    return (is_unpinned(installation) && is_ignored_by_all_chart_versions(key, *current.release)) ||
-           (is_chart_newer_than_built_in_data(installation) &&
-            is_likely_ignored_by_future_charts(key, *context.values.release));
+  const auto is_ignored_today = [&](const IgnoredKey& key) {
+    return current.release->ignores(key.parent, key.member->key);
   };
   std::vector<IgnoredKey> keys = ignored_keys(context.values);
   std::erase_if(keys, [&](const IgnoredKey& key) {
-    const bool is_left_out = !(is_known || is_never_used(key)) ||
-                             std::ranges::count(installation.keys, key.member, &Found::member) > 0;
-    return is_left_out && current.release->ignores(key.parent, key.member->key);
+    return is_ignored_today(key) &&
+           (!is_ignored_by_installed_chart(key, installation, *current.release) ||
+            std::ranges::count(installation.keys, key.member, &Found::member) > 0);
   });
   if (auto other_chart = detect_values_for_wrong_chart(keys, context))
     findings.push_back(*std::move(other_chart));
   for (const IgnoredKey& key : keys) {
     findings.push_back(diagnose_ignored_key(key, context));
-    if (is_never_used(key)) findings.back().severity = Severity::warning;
+    if (!installation.label && is_ignored_today(key)) findings.back().severity = Severity::warning;
   }
+}
+
+ChartAssumptions assumptions_about(const Installation& installation, const ChartValues& current) {
+  if (!may_be_newer_than_record(installation)) return {};
+  ChartAssumptions assumptions{installation.label ? current.release->label() : ""};
+  for (const IgnoredKey& key : ignored_keys(current))
+    if (is_ignored_by_all_chart_versions(key, *current.release) &&
+        !is_likely_ignored_by_future_charts(key, *current.release))
+      assumptions.unknown_keys[installation.root + key.path()] =
+          fingerprint_of(canonical_text(key.member->value));
+  return assumptions;
 }
 
 // Reports a retention or tenants that are under a key which the chart has since moved.
 void report_settings_under_obsolete_keys(const Installation& installation,
                                          const ChartValues& current, const ChartContext& context,
                                          Diagnostics& findings) {
-  const bool is_known = installation.label && is_recorded(*installation.label);
-  if (is_known || is_chart_newer_than_built_in_data(installation) ||
-      current.release->reads(old_retention_key))
+  if (has_chart_record(installation) || current.release->reads(old_retention_key))
     if (auto lost = check_retention_under_obsolete_key(context))
       findings.push_back(*std::move(lost));
   if (!context.is_installed_release) return;
@@ -377,14 +369,15 @@ ChartValues values_to_read(const ChartValues& current, const Settings& settings)
 
 void add_config(const Installation& installation, const std::vector<ChartValues>& releases,
                 const Texts& texts, const Settings& settings, TenantFiles& result) {
-  const ConfigWriter writer(installation, texts, settings.has_field);
+  const ConfigWriter writer(installation, texts);
   const ChartValues& current = releases.back();
   const bool is_upgrade = !settings.upgrade_to.empty();
   const ChartValues target = values_to_read(current, settings);
   const std::size_t first = result.configs.size();
   add_config_files(writer, is_upgrade ? std::vector{target} : releases, result);
   TenantFile& file = result.configs.back().back();
-  auto refusal = predict_chart_validation_error(target, file.position);
+  const std::string chart = chart_display_name(installation, *target.release, settings);
+  auto refusal = predict_chart_validation_error(target, chart, file.position);
   if (is_upgrade) {
     for (PossibleConfigs& renderings : std::span(result.configs).subspan(first))
       renderings.back().tempo.of_chart = renderings.back().tempo.label =
@@ -397,7 +390,6 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
     if (is_installation_fully_known(installation, settings))
       file.changes.push_back(*std::move(refusal));
   }
-  const std::string chart = chart_display_name(installation, *target.release, settings);
   const ChartContext context{.values = target,
                              .chart = chart,
                              .root = installation.root,
@@ -408,6 +400,7 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
   if (const auto tempo = effective_tempo_version(file, context, settings); !tempo.empty())
     if (auto outdated = check_outdated_template(context, tempo))
       file.changes.push_back(*std::move(outdated));
+  file.assumptions = assumptions_about(installation, current);
   report_ignored_keys(installation, current, context, file.changes);
   report_settings_under_obsolete_keys(installation, current, context, file.changes);
   if (!is_upgrade) report_unusable_values(installation, releases, texts, file.changes);

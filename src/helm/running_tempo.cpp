@@ -77,8 +77,11 @@ std::vector<ExposedPort> ports_of(const Installation& installation, const ChartV
                      .cluster_ip_name = cluster_ip_name_for_spans(installation, *values.release)});
   };
   if (const auto http = default_http_port(installation, *values.release)) add(*http);
-  if (is_single || values.hold({"traces.otlp.grpc.enabled"})) add(4317);
-  if (is_single || values.hold({"traces.otlp.http.enabled"})) add(4318);
+  const Value receivers = values.at("tempo.receivers");
+  for (const auto& [protocol, port] : {std::pair{"grpc", 4317}, {"http", 4318}})
+    if (is_single ? is_true(find_path(receivers, path_below("otlp.protocols", protocol)))
+                  : values.hold({path_below("traces.otlp", protocol) + ".enabled"}))
+      add(port);
   return ports;
 }
 
@@ -126,6 +129,23 @@ std::string how_to_drop_ballast(const ChartValues& values, const std::string& ro
   return "set " + in_quotes(root + std::string(ballast_key)) + " to 0";
 }
 
+std::vector<std::string> arguments_of(const ChartContainer& container,
+                                      const Installation& installation, const ChartValues& values,
+                                      const Texts& texts) {
+  std::vector<std::string> arguments;
+  if (container.name != "tempo") arguments = {"-target=" + std::string(container.name)};
+  if (installation.label) add_ballast(values, texts, arguments);
+  for (const std::string_view path : container.arguments) {
+    const Value* written = find_path(*installation.values, path);
+    if (path == global_args && installation.global_args != nullptr)
+      written = installation.global_args;
+    if (written != nullptr) add_arguments(*written, texts, arguments);
+  }
+  for (const Member& flags : container.conditional_flags)
+    if (values.hold({flags.key})) add_arguments(flags.value, texts, arguments);
+  return arguments;
+}
+
 TempoContainer described(const ChartContainer& container, const Installation& installation,
                          const ChartValues& values, const Texts& texts) {
   TempoContainer tempo{.name = "the chart's " + std::string(container.name),
@@ -140,14 +160,10 @@ TempoContainer described(const ChartContainer& container, const Installation& in
     tempo.probed_ports = probed_ports_of(container, installation, *values.release, *http);
     if (tempo.is_alone) add_own_services(container, installation, tempo.ports);
   }
-  if (container.name != "tempo") tempo.arguments = {"-target=" + std::string(container.name)};
-  if (installation.label) add_ballast(values, texts, tempo.arguments);
-  for (const std::string_view path : container.arguments) {
-    const Value* written = find_path(*installation.values, path);
-    if (path == global_args && installation.global_args != nullptr)
-      written = installation.global_args;
-    if (written != nullptr) add_arguments(*written, texts, tempo.arguments);
-  }
+  tempo.arguments = arguments_of(container, installation, values, texts);
+  // A key that only a newer chart reads may mount a volume.
+  if (installation.label && !is_recorded(*installation.label) && !ignored_keys(values).empty())
+    tempo.mount_paths = {};
   return tempo;
 }
 

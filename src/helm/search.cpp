@@ -75,6 +75,12 @@ bool is_whole_chart(const Value& values, const Value& outer) {
          !has_any_path(outer, {"traces.otlp", "storage.trace"});
 }
 
+// Returns the chart that values with components are for, or "" if they have none.
+std::string_view evident_chart(const Value& values) {
+  if (!has_components(values) && !has_any_path(values, {"tempo.structuredConfig"})) return {};
+  return leans_to_single_binary(values) ? "tempo" : distributed_chart;
+}
+
 // The version that `values` were written for, going by their keys. `holder` is their own key.
 std::string assumed_label(const Value& values, std::string_view holder, std::string_view name) {
   if (holder == provisioner || find_member(values, "structuredConfig"))
@@ -181,9 +187,7 @@ class Search {
       context.is_root = true;
       if (!is_in_table(name)) context.chart = {};
     }
-    if (context.is_root && context.chart.name.empty() &&
-        (has_components(value) || has_any_path(value, {"tempo.structuredConfig"})))
-      context.chart.name = distributed_chart;
+    if (context.is_root && context.chart.name.empty()) context.chart.name = evident_chart(value);
   }
 
   void visit(const Value& value, Context context) {

@@ -197,7 +197,7 @@ class Renderer {
     offer_move(found, file.changes.back());
     note_retention_of_other_versions(found, file);
     // Tenants are lost for certain only where the chart's release is known.
-    if (!has_defaults && installation_.label && is_recorded(found.label) &&
+    if (!has_defaults && installation_.label && has_nearest_record(found.label) &&
         found.member->key != "structuredConfig")
       file.changes.back().severity = Severity::error;
   }
@@ -245,6 +245,7 @@ TenantFiles tenant_files(const ReleaseValues& values, Texts& texts, const Settin
   for (Installation& one : installations_in(values, settings.chart, texts, result)) {
     roots.push_back(one.root);
     one.image_tag = settings.image_tag;
+    one.is_named = one.is_named && !settings.is_chart_guessed;
     Renderer(one, texts, settings, result).render();
   }
   if (!result.configs.empty()) add_stray_keys(values, texts, result.configs.back().back().changes);

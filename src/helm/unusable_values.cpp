@@ -67,17 +67,12 @@ void report_wrong_value_types(const Installation& installation,
                               std::span<const ChartValues> releases, const Texts& texts,
                               Diagnostics& findings) {
   const Value& user_values = *installation.values;
-  // Use the newest chart version for which the required types are known. They are unknown for
-  // versions that the built-in chart data has only from users' reports.
-  const auto recorded =
-      std::find_if(releases.rbegin(), releases.rend(),
-                   [](const ChartValues& candidate) { return !candidate.release->shapes.empty(); });
-  if (recorded == releases.rend()) return;
+  const ChartRelease& newest = *releases.back().release;
   // Helm may not fail if the user replaces the default tempo.yaml template, because that template
   // may be the only one that reads the key.
-  const bool is_certain = (!installation.label || is_recorded(*installation.label)) &&
+  const bool is_certain = (!installation.label || has_nearest_record(*installation.label)) &&
                           !has_any_path(user_values, {"config", "useExternalConfig"});
-  for (const RequiredValueType& shape : recorded->release->shapes) {
+  for (const RequiredValueType& shape : newest.shapes) {
     const Member* inherited = find_inherited_global(installation, shape.path);
     const Member* local = member_at(user_values, shape.path);
     const Member* member = inherited != nullptr ? inherited : local;
@@ -86,12 +81,11 @@ void report_wrong_value_types(const Installation& installation,
     findings.push_back(diagnostic(
         code::values_not_rendered, texts.place(*member),
         "Helm fails: " + in_quotes(path) + " must be a " + (shape.is_list ? "list" : "mapping"),
-        hint_for_required_type(shape, member->value, *recorded->release), path));
-    const bool holds_for_all =
-        std::all_of(recorded, releases.rend(), [&](const ChartValues& candidate) {
-          return std::ranges::count(candidate.release->shapes, shape.path,
-                                    &RequiredValueType::path) > 0;
-        });
+        hint_for_required_type(shape, member->value, newest), path));
+    const bool holds_for_all = std::ranges::all_of(releases, [&](const ChartValues& candidate) {
+      return std::ranges::count(candidate.release->shapes, shape.path, &RequiredValueType::path) >
+             0;
+    });
     if (!is_certain || !holds_for_all) lower_to_warning(findings.back());
   }
 }

@@ -170,6 +170,15 @@ void announce_refusal_of_first_storage(const Policy& policy, const Change& chang
   }
 }
 
+void doubt_certain_losses(std::string_view doubt, std::vector<LossCause>& causes) {
+  for (LossCause& cause : causes) {
+    if (doubt.empty() || !cause.is_certain()) continue;
+    cause.missing = doubt;
+    cause.is_doubted = true;
+    cause.evidence.add(Evidence::unverifiable);
+  }
+}
+
 void lower_losses_to_warn_in_exempt_namespace(const Policy& policy, std::string_view namespace_name,
                                               std::vector<Loss>& losses) {
   if (namespace_name.empty() || !exempts_namespace(policy, namespace_name)) return;
@@ -216,6 +225,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   if (has_literal_env_values(change) && !after.is_unreadable())
     without_env.emplace(change, before, after).add_to(causes);
   make_losses_uncertain_if_tempo_rejects_files(change, model, after, causes);
+  doubt_certain_losses(change.doubt, causes);
   if (causes.empty() && has_unreported_file_errors(change, before, after))
     causes.push_back(make_loss_cause_for_broken_files());
   if (!after.is_unreadable())

@@ -16,6 +16,7 @@ PROGRAMS = {
     "scripts/report_picture.py",
     "tests/architecture/records_test.py",
     "tests/budgets/rollout_ratio.py",
+    "tests/functional/planted_changes.py",
     "tests/package/installed_test.py",
 }
 # Functions of libraries end in `_test` too, so these are known by name.

@@ -147,6 +147,14 @@ def test_a_release_of_argo_cd_gets_its_parameters_last_and_as_integers(project, 
 
 
 @pytest.mark.parametrize("source", ["url", "registry"])
+def test_a_release_of_helmfile_comes_from_the_address_of_its_alias(project, charts, source):
+    repository = {"name": "own", "url": getattr(charts, source).removeprefix("oci://"), "oci": source == "registry"}
+    release = {"name": "tempo", "chart": "own/tempo", "version": "99.1.0", "values": ["a.yaml"]}
+    files = {"helmfile.yaml": {"repositories": [repository], "releases": [release]}, "a.yaml": "port: high\n"}
+    assert project.check(files) == (["2.10.0"], ["a.yaml: port: high"])
+
+
+@pytest.mark.parametrize("source", ["url", "registry"])
 @pytest.mark.parametrize("order, errors", [("ab", []), ("ba", ["a.yaml: port: high"])])
 def test_a_release_of_flux_gets_its_values_in_their_order(project, charts, source, order, errors):
     files = flux(getattr(charts, source), valuesFrom=[{"kind": "ConfigMap", "name": name} for name in order])

@@ -17,8 +17,8 @@ import yaml
 from program import check_json
 
 RECORDED = Path(__file__).with_name("rendered_findings.jsonl")
-CHARTS = [f"tempo@{version}" for version in ("1.10.3", "1.18.3", "1.24.4", "2.2.4")] + [
-    f"tempo-distributed@{version}" for version in ("1.18.0", "1.32.0", "1.61.3", "2.26.2", "3.0.6", "3.3.0")]
+CHARTS = [f"tempo@{version}" for version in ("1.10.3", "1.18.3", "1.24.4", "2.2.4", "3.2.2")] + [
+    f"tempo-distributed@{version}" for version in ("1.18.0", "1.32.0", "1.61.3", "2.26.2", "3.0.6", "3.3.0", "4.7.0")]
 VALUES_PER_CHART = 16
 
 RECEIVER = {"traces": {"otlp": {"grpc": {"enabled": True}}}}  # tempo-distributed has none by default

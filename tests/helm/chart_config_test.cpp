@@ -1,5 +1,5 @@
 // chart_config/rendered.jsonl has the tempo.yaml that `helm template release CHART --values FILE`
-// printed with Helm 3 and the real charts; for tempo 3.0.0, with the template of its pull request.
+// printed with Helm 3 and the real charts.
 #include <gtest/gtest.h>
 
 #include <fstream>

@@ -59,15 +59,15 @@ TEST(Constraints, OneThatALaterReleaseMayMeetIsNotExact) {
   for (const std::string& version : {std::string("*"), '~' + std::string(newest.version)}) {
     const std::string label = label_of({"tempo", version}).value_or("");
     EXPECT_EQ(nearest_release(label)->label(), newest.label());
-    EXPECT_EQ(known_of(label), Known::nothing) << label;
+    EXPECT_FALSE(is_recorded(label)) << label;
   }
   EXPECT_EQ(label_of({"tempo", std::string(newest.version)}), newest.label());
 }
 
-TEST(Constraints, AreKnownIfARecordedReleaseMeetsThem) {
-  for (const char* version : {"1.24.4", "~1.18", ">=1"})
+TEST(Constraints, AreKnownIfARecordIsNearest) {
+  for (const char* version : {"1.24.4", "~1.18", ">=1", "1.24.77", "^30", "30.0.0-rc.1"})
     EXPECT_TRUE(chosen_release({"grafana/tempo", version})) << version;
-  for (const char* version : {"", "1.7.3", "1.24.77", "^30", "${VERSION}", "latest"})
+  for (const char* version : {"", "1.7.3", "${VERSION}", "latest"})
     EXPECT_FALSE(chosen_release({"grafana/tempo", version})) << version;
   EXPECT_FALSE(chosen_release({"tempo", "2.0.0", "https://grafana.github.io/helm-charts"}));
 }

@@ -19,6 +19,7 @@ struct Place {
 
 // The kind of missing information, which determines the findings that remain reliable.
 enum class GapKind : std::uint8_t {
+  assumed,   // Something is assumed to change nothing, so every finding stands.
   file,      // One of Tempo's files is missing. The other files are unaffected.
   values,    // Some settings, flags or the version are unknown, so an absent field may be set.
   variable,  // Like `values`, and the values that contain the variable are unknown too.
@@ -43,8 +44,8 @@ struct Gap {
   bool is_of_unknown_chart = false;
   std::string only_value = {};       // If just one Helm value is unknown, this is its path.
   bool has_unread_settings = false;  // The file at `place` has settings that were not read.
-  // The chart is one of Tempo's, but its version is newer than this program's built-in chart data.
-  bool is_from_newer_chart = false;
+  // The chart is one of Tempo's, but its tempo.yaml is not in this program's built-in chart data.
+  bool is_from_unrecorded_chart = false;
   // No Helm release reads this values file, but one reads another file in the same directory.
   bool is_unused_values_file = false;
   bool matches_local_chart = false;  // The file sets only keys of a chart in this repository.

@@ -52,6 +52,9 @@ struct CheckOptions {
   // True if a chart from the current repository without a version is read as the newest release.
   // Otherwise it is read as any release. See report_findings_for_newest_charts().
   bool assumes_newest_charts = false;
+  // Given the file of a release that names no chart, returns the chart that was guessed for it in
+  // the base of a comparison, or "". It may be null.
+  std::function<std::string(const std::string&)> chart_guessed_in_base = {};
   // The installations that read the input files. They must outlive the check. If the list is empty,
   // the way in which Helm values are merged is derived from the values themselves, and all other
   // files are checked using only the options above.

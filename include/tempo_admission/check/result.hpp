@@ -269,6 +269,7 @@ struct ListedInstallation {
   bool is_complete = true;         // if false, `CheckReport::not_judged` lists the missing parts
   bool is_unpinned = false;        // its image has the tag `latest`, or none
   std::string name = {};  // Set by a scan: the name of the Helm release, or else of the workload.
+  bool may_hide_settings = false;  // A missing part is not merely assumed to change nothing.
 };
 
 struct CheckReport {

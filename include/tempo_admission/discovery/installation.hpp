@@ -11,6 +11,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "tempo_admission/base/gap.hpp"
@@ -175,6 +176,10 @@ struct Installation {
   // True if one of the files contains "${", and no known container shows whether Tempo expands it.
   bool has_variables = false;
   std::vector<Gap> gaps = {};  // empty if the installation is fully known
+  // The keys of its deployment tool that are not known. They are kept apart from `gaps`, because
+  // they are assumed to change nothing.
+  std::vector<Gap> unknown_tool_keys = {};
+  helm::ChartAssumptions chart_assumptions = {};  // Set once the values have been read.
   std::optional<HelmTemplateRecipe> recipe = {};
   std::shared_ptr<const KustomizeOrComposeRecipe> build =
       {};                   // shared by all installations of the build
@@ -201,6 +206,12 @@ struct Installation {
   std::map<std::string, std::string> storage_data = {};
   // The HelmChart or HelmChartConfig that makes k3s uninstall the release after a failed upgrade.
   std::optional<Place> reinstalled_by = {};
+
+  // Moves the gaps of the kind `assumed` to `unknown_tool_keys`.
+  void set_aside_unknown_tool_keys() {
+    for (Gap& gap : std::exchange(gaps, {}))
+      (gap.kind == GapKind::assumed ? unknown_tool_keys : gaps).push_back(std::move(gap));
+  }
 };
 
 }  // namespace tempo_admission::discovery

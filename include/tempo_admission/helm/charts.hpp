@@ -66,17 +66,14 @@ inline constexpr std::string_view tenants_chart = "tempo-tenants";
 inline constexpr std::string_view or_later = "+or-later";
 [[nodiscard]] std::optional<std::string> label_of(const ChartVersion& chart);
 
-// The same label, but only of a release whose tempo.yaml is known.
+// The same label, unless the release is older than all records, or its repository lacks it.
 [[nodiscard]] std::optional<std::string> chosen_release(const ChartVersion& chart);
 
 // Whether Helm would surely install a release whose files were read.
 [[nodiscard]] bool is_recorded(const ChartVersion& chart);
 
-// Whether the label, which may be empty, names a later release whose files were not read.
-[[nodiscard]] bool is_after_records(std::string_view label);
-
-// The release that an upgrade to the Tempo `minor` ("3.0") leads to; nullopt for another's chart.
-[[nodiscard]] std::optional<ChartVersion> chart_for(std::string_view name, std::string_view minor);
+// Returns whether Helm would install a major version that is newer than all records.
+[[nodiscard]] bool is_of_unknown_major(const ChartVersion& chart);
 
 // The hint for values whose chart writes what the Tempo `minor` ("3.0") refuses; empty without a
 // chart.
@@ -93,6 +90,10 @@ inline constexpr std::string_view or_later = "+or-later";
 // Whether the values have several keys that only Tempo's other chart reads, and none that only the
 // chart `name` reads.
 [[nodiscard]] bool fits_other_chart(const yaml::Value& values, std::string_view name);
+
+// Returns whether the values set the retention or the volume of the chart `tempo`, and that chart
+// reads at least a third of the keys that only one of Tempo's charts reads.
+[[nodiscard]] bool leans_to_single_binary(const yaml::Value& values);
 
 // Whether it is one of the three lists of tempo-tenants or its short form, perhaps misspelt.
 [[nodiscard]] bool is_declared_list(const yaml::Member& member);

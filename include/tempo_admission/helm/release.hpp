@@ -18,6 +18,18 @@ struct ChartVersion {
   std::string address_of_alias = {};
 };
 
+// What is assumed if Helm may install a version of a chart that the built-in chart data lacks.
+struct ChartAssumptions {
+  std::string release = {};  // The label of the nearest record, if the chart has a version.
+  // Maps each key that no record has, and that such a version may read, to a hash of its value.
+  std::map<std::string, std::string> unknown_keys = {};
+
+  [[nodiscard]] std::string describe() const {
+    return "the chart may be newer than this program, so it is judged as " + release +
+           ", and new keys are not checked; --render checks the real chart";
+  }
+};
+
 // A Service that the user defines outside the chart, and that may select the release's pods.
 struct OwnService {
   std::string name;

@@ -32,7 +32,8 @@ using HasField = bool (*)(std::string_view path, std::string_view version);
 using FieldTakes = bool (*)(std::string_view path, yaml::NodeKind kind, std::string_view version);
 
 struct Settings {
-  ChartVersion chart = {};  // used if no file specifies the chart
+  ChartVersion chart = {};        // used if no file specifies the chart
+  bool is_chart_guessed = false;  // If true, `chart` is no more certain than any other guess.
   // If set (e.g. "3.0"), tempo.yaml is rendered with the newest chart for that Tempo version.
   std::string upgrade_to = {};
   // Returns whether a tenant field, such as "ingestion.rate_limit_bytes", accepts strings.

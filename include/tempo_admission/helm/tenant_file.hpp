@@ -12,6 +12,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/yaml/text_origin.hpp"
 #include "tempo_admission/yaml/value.hpp"
@@ -71,10 +72,11 @@ struct TenantFile {
   // Of declared tenants: "tenantsByName.shop.write" for "tokens[0]".
   std::map<std::string, std::string> written_paths;
   // The rest is only for tempo.yaml.
-  bool is_exact = false;       // the chart's release is known
+  bool is_exact = false;       // the chart's release is known, or has a nearest record
   bool is_whole = false;       // the chart is named, and gets no other values than these
   bool is_written = false;     // the user wrote all of `text`; otherwise only what `origin` has
   bool is_config_map = false;  // the chart puts it into a ConfigMap
+  ChartAssumptions assumptions;
   // By the path of a field. It borrows the values, and is null unless the chart writes the text.
   std::function<ValuesKey(std::string_view)> key_of;
 };

@@ -51,6 +51,9 @@ struct Change {
   Effort* effort = nullptr;
   std::string_view release = {};  // The Helm release, or empty if it is not known.
   bool reaches_webhook = false;   // tempo.yaml will be written to a ConfigMap or a Secret.
+  // If not empty, this says why a loss that the files show may not happen. Such a loss is reported
+  // as change/not-known, and still needs a confirmation.
+  std::string_view doubt = {};
 
   // Returns whether a file of either setup comes from a Secret.
   [[nodiscard]] bool has_secret() const {
@@ -81,6 +84,7 @@ struct Loss {
   Handling handling = {};
   // The loss concerns only tenants that the change adds, so it is probably harmless.
   bool is_of_new_tenant = false;
+  bool is_doubted = false;  // The loss would be certain without Change::doubt.
 };
 
 // Compares the two setups, and returns every loss, including the confirmed ones. Returns nothing if

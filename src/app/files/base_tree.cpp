@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <system_error>
@@ -11,6 +12,8 @@
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -116,6 +119,18 @@ void BaseTree::attach(check::State& state, Side side) const {
     auto file = read_text(root_directory(side) / name);
     if (!file) return std::nullopt;
     return std::move(file->text);
+  };
+}
+
+void BaseTree::reuse_guessed_charts(const check::State& base, check::CheckOptions& options) const {
+  std::map<std::string, std::string> charts;
+  for (const check::ResolvedInstallation& tempo : base.installed.tempos)
+    if (const auto& installation = tempo.installation;
+        installation.release && installation.release->chart.name.empty())
+      charts[name_of(installation.place.file, Side::base)] = installation.chart.name;
+  options.chart_guessed_in_base = [this, charts](const std::string& file) {
+    const auto found = charts.find(name_of(file, Side::today));
+    return found == charts.end() ? std::string() : found->second;
   };
 }
 

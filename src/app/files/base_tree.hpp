@@ -8,6 +8,7 @@
 #include "app/command.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/check/options.hpp"
 
 namespace tempo_admission::app {
 
@@ -33,6 +34,10 @@ class BaseTree {
   // Sets the callbacks through which `state` reads the old or the current files, depending on
   // `side`. The callbacks point to this `BaseTree`, so it must outlive them.
   void attach(check::State& state, Side side) const;
+
+  // Makes `options` use for the current files the charts that were guessed for those of `base`.
+  // This `BaseTree` must outlive the options.
+  void reuse_guessed_charts(const check::State& base, check::CheckOptions& options) const;
 
   // Returns the directory prefix that turns a file's name in the base into its current name. For
   // example, "deploy/" if the base is a copy of ./deploy. The prefix may be empty.

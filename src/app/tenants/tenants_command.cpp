@@ -91,9 +91,6 @@ Result<void, Lines> apply_repository_settings(TenantsCommand& command) {
 
 int compare_with_base(TenantsCommand command, const policy::Policy& policy) {
   const BaseTree tree = open_base_tree(command);
-  auto after = read_files(command, policy);
-  if (!after) return report_failure(after.error());
-  warn_if_empty(*after);
   const auto base_policy = policy_for_base(command);
   if (!base_policy) return report_failure(base_policy.error());
   Result<check::State, Lines> before;
@@ -104,6 +101,10 @@ int compare_with_base(TenantsCommand command, const policy::Policy& policy) {
     before = read_files(base_command, base_policy->has_value() ? (*base_policy)->policy : policy);
   });
   if (!visited) return report_failure(visited.error());
+  if (before) tree.reuse_guessed_charts(*before, command.options);
+  auto after = read_files(command, policy);
+  if (!after) return report_failure(after.error());
+  warn_if_empty(*after);
   if (!before) {
     for (std::string& line : before.error()) line.insert(0, command.base + '/');
     return report_failure(before.error());

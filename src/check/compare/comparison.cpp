@@ -11,6 +11,7 @@
 #include <vector>
 #include "check/compare/change_rules.hpp"
 #include "check/compare/empty_revocations.hpp"
+#include "check/compare/newer_charts.hpp"
 #include "check/compare/unjudged_changes.hpp"
 #include "check/judge/shared_stores.hpp"
 #include "check/judge/upgrade_start.hpp"
@@ -23,8 +24,6 @@
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"
-#include "tempo_admission/helm/charts.hpp"
-#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/disclosure.hpp"
@@ -74,34 +73,6 @@ bool changes_namespace(const InstallationPair& pair) {
   const std::string before = pair.before->namespace_name();
   const std::string after = pair.after->namespace_name();
   return !before.empty() && !after.empty() && before != after;
-}
-
-// Returns true if the files were derived from Helm values with our model of the chart, and not
-// rendered by Helm.
-bool are_files_predicted_from_helm_values(const ResolvedInstallation& resolved) {
-  return resolved.installation.release && !resolved.installation.is_rendered;
-}
-
-// Returns true if the two chart versions differ at most in the patch number. No published patch
-// release of Tempo's charts has changed a retention, a bucket or multitenancy.
-bool is_same_minor_version(const helm::ChartVersion& before, const helm::ChartVersion& after) {
-  const auto minor_of = [](const helm::ChartVersion& chart) {
-    const std::string label = helm::label_of(chart).value_or("");
-    return label.ends_with(helm::or_later) ? ""
-                                           : label.substr(0, label.find('.', label.find('.') + 1));
-  };
-  return !minor_of(before).empty() && minor_of(before) == minor_of(after);
-}
-
-// Keeps a chart's patch release from counting as a change. If only one of the two setups has the
-// `Gap` for "this chart release is too new to be known", that gap is removed.
-void ignore_unknown_chart_patch_release(policy::Setup& before, policy::Setup& after) {
-  const auto has_chart_gap = [](const policy::Setup& setup) {
-    return std::ranges::any_of(setup.gaps, &Gap::is_from_newer_chart);
-  };
-  if (has_chart_gap(before) == has_chart_gap(after)) return;
-  for (policy::Setup* setup : {&before, &after})
-    std::erase_if(setup->gaps, std::mem_fn(&Gap::is_from_newer_chart));
 }
 
 bool has_secret(const ResolvedInstallation& resolved) {
@@ -181,13 +152,12 @@ class InstallationComparer {
 
   // Reports the traces that the change would lose. `before` is the setup of `pair.before`, with its
   // version filled in.
-  void report_trace_losses(const InstallationPair& pair, policy::Setup before,
+  void report_trace_losses(const InstallationPair& pair, const policy::Setup& before,
                            const std::set<std::string, std::less<>>& onboarded,
                            CheckResult& result) {
     const ResolvedInstallation& resolved = *pair.after;
-    policy::Setup after = setup_with_chosen_tempo_version(policy_, options_.tempo, resolved);
-    if (is_same_minor_version(pair.before->installation.chart, resolved.installation.chart))
-      ignore_unknown_chart_patch_release(before, after);
+    const policy::Setup after = setup_with_chosen_tempo_version(policy_, options_.tempo, resolved);
+    const LossDoubt doubt = find_doubt_about_losses(pair);
     const std::string namespace_name = namespace_for_confirming_trace_loss(resolved, options_);
     const policy::Change change{.before = before,
                                 .after = after,
@@ -200,7 +170,8 @@ class InstallationComparer {
                                 .onboarded = onboarded,
                                 .effort = options_.effort_for_losses,
                                 .release = options_.release,
-                                .reaches_webhook = reaches_webhook(&resolved, TextFormat::config)};
+                                .reaches_webhook = reaches_webhook(&resolved, TextFormat::config),
+                                .doubt = doubt.reason};
     for (policy::Loss& loss : decide(policy_, change)) {
       if (loss.is_of_new_tenant) {
         notes_.push_back(
@@ -209,6 +180,7 @@ class InstallationComparer {
             loss.finding.what.message);
         continue;
       }
+      if (loss.is_doubted && !doubt.hint.empty()) loss.finding.what.hint = doubt.hint;
       report_trace_loss(std::move(loss), resolved, after, result);
     }
   }
@@ -311,27 +283,22 @@ class InstallationComparer {
   [[nodiscard]] PlacesByError take_webhook_refusals() { return std::move(refusals_); }
   [[nodiscard]] std::vector<std::string> take_notes() { return std::move(notes_); }
 
-  void report_possible_loss(std::string message, std::string hint, CheckResult& result) const {
-    const auto loss = policy::make_possible_loss_finding(
-        policy_, result.namespace_name, options_.now, std::move(message), std::move(hint));
-    if (loss) collector_.add({loss->finding}, result, loss->handling);
+  void report_possible_loss(std::string message, std::string hint, CheckResult& result,
+                            policy::EvidenceSet evidence = {}) const {
+    auto loss = policy::make_possible_loss_finding(policy_, result.namespace_name, options_.now,
+                                                   std::move(message), std::move(hint));
+    if (!loss) return;
+    loss->finding.evidence.add(evidence);
+    collector_.add({loss->finding}, result, loss->handling);
   }
 
-  // Warns about an upgrade to a chart version whose templates are unknown. Chart upgrades have
-  // shortened the retention in the past, even with unchanged values.
-  void report_upgrade_to_unknown_chart(const helm::ChartVersion& before,
-                                       const helm::ChartVersion& after, CheckResult& result) const {
-    const auto label = helm::label_of(after);
-    const bool has_findings = !result.findings.empty() || !result.suppressed.empty();
-    if (has_findings || !label || label == helm::label_of(before) || helm::is_recorded(after) ||
-        is_same_minor_version(before, after))
-      return;
+  // Says nothing if a loss already fails the run, because that finding is the more exact one.
+  void report_uncompared_change(const InstallationPair& pair, CheckResult& result) const {
+    const auto change = find_uncompared_change(pair);
+    if (!change || !result.allowed()) return;
     report_possible_loss(
-        "the chart changes to " + after.name + ' ' + after.version +
-            ", whose templates are not known here; traces may be lost",
-        "compare the retention and the storage that both charts render; check --base "
-        "does so with --render",
-        result);
+        change->message, change->hint, result,
+        policy::evidence_if(change->needs_confirmation, policy::Evidence::unverifiable));
   }
 
   void report_live_store_scale_down(const InstallationPair& pair, CheckResult& result) const {
@@ -359,9 +326,7 @@ class InstallationComparer {
       report_trace_losses(pair,
                           setup_with_chosen_tempo_version(policy_, options_.tempo, *pair.before),
                           onboarded, result);
-    if (pair.after != nullptr && are_files_predicted_from_helm_values(*pair.after))
-      report_upgrade_to_unknown_chart(pair.before->installation.chart,
-                                      pair.after->installation.chart, result);
+    if (pair.after != nullptr) report_uncompared_change(pair, result);
     if (pair.after != nullptr) report_live_store_scale_down(pair, result);
     report_update_rule_violations(pair, TextFormat::overrides, result);
     const policy::Decision config_decision =
@@ -392,7 +357,8 @@ class InstallationComparer {
   void report_trace_loss(policy::Loss loss, const ResolvedInstallation& resolved,
                          const policy::Setup& compared, CheckResult& result) const {
     loss.finding.rule = "check";
-    if (loss.finding.what.code == code::change_not_known.code && is_unjudged_values_file(resolved))
+    if (loss.finding.what.code == code::change_not_known.code && !loss.is_doubted &&
+        is_unjudged_values_file(resolved))
       loss.finding.evidence.add(policy::Evidence::incomplete);
     loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
     const auto* text =
@@ -504,10 +470,6 @@ CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& op
     today.version = policy::ChosenVersion{.version = *running, .doubt = {}, .other_versions = {}};
     CheckResult result = make_empty_result_for_installation(*pair.after, options);
     comparer.report_trace_losses(pair, today, {}, result);
-    const helm::ChartVersion& chart = pair.before->installation.chart;
-    const auto next = helm::chart_for(chart.name, to_string(options.tempo.version->version));
-    if (next && are_files_predicted_from_helm_values(*pair.before))
-      comparer.report_upgrade_to_unknown_chart(chart, *next, result);
     add_result_if_not_empty(std::move(result), report);
   }
   return report;

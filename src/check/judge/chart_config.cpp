@@ -81,7 +81,10 @@ bool is_certain(const Diagnostic& diagnostic, const TenantFile& file, const Line
   if (file.kind == TenantFile::Kind::config_part)
     return diagnostic.tempo_rejects ||
            (diagnostic.from_policy && is_in_user_written_text(diagnostic, file));
-  return file.is_exact || file.is_written || !is_about_absence(diagnostic);
+  // The chart may pass Kafka's credentials as flags, which are known only with its version.
+  const bool may_lack_flags = diagnostic.code == code::config_contradiction.code &&
+                              diagnostic.path.starts_with("ingest.kafka.sasl_");
+  return file.is_exact || file.is_written || !(is_about_absence(diagnostic) || may_lack_flags);
 }
 
 // Returns true if a finding should be reported although it is about a field that the chart's

@@ -15,7 +15,7 @@ DeployedInputs::DeployedInputs(const CheckOptions& options, const ResolvedInputs
   // Only resolving a release's values shows some reasons why it is partial, such as a guessed
   // chart.
   for (const ListedInstallation& release : resolved.initial_run.report.installations)
-    if (!release.is_complete) partial_releases_.insert(release.place.text());
+    if (release.may_hide_settings) partial_releases_.insert(release.place.text());
 }
 
 bool DeployedInputs::is_certain(const discovery::Installation& installation) const {

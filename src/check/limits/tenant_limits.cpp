@@ -32,8 +32,8 @@ namespace {
 struct UnknownLimits {
   explicit UnknownLimits(std::span<const Gap> gaps) {
     for (const Gap& gap : gaps) {
-      has_newer_chart |= gap.is_from_newer_chart;
-      if (gap.kind == GapKind::file || gap.is_from_newer_chart) continue;
+      has_unrecorded_chart |= gap.is_from_unrecorded_chart;
+      if (gap.kind == GapKind::file || gap.is_from_unrecorded_chart) continue;
       policy::UnknownHelmValue value(gap.only_value);
       if (gap.kind == GapKind::patch || gap.only_value.empty() ||
           !value.has_known_effect_on_tenant_limits()) {
@@ -59,14 +59,14 @@ struct UnknownLimits {
            });
   }
 
-  // Returns `limit`, or an unknown limit if it is a default of a chart release that is too new to
-  // be known. Values that the user wrote stay known, because any chart passes them on.
+  // Returns `limit`, or an unknown limit if it is a default of a chart release that has no
+  // record. Values that the user wrote stay known, because any chart passes them on.
   [[nodiscard]] Limit unknown_if_chart_dependent(Limit limit) const {
-    return has_newer_chart && limit.place.file.empty() ? Limit() : std::move(limit);
+    return has_unrecorded_chart && limit.place.file.empty() ? Limit() : std::move(limit);
   }
 
   std::vector<policy::UnknownHelmValue> values;
-  bool has_newer_chart = false;
+  bool has_unrecorded_chart = false;
   bool all_unknown = false;
   // True if a deployment tool fills in variables that look like Tempo's own `${NAME}`.
   bool has_variables = false;
@@ -203,6 +203,10 @@ TenantLimits compute_tenant_limits(const policy::Policy& policy, const policy::T
   TenantLimits table{resolved.installation,
                      explain_unknown_limits(chosen_version, configs, unknown)};
   for (const Gap& gap : resolved.setup.gaps) table.notes.insert(gap.reason);
+  for (const Gap& key : resolved.installation.unknown_tool_keys) table.notes.insert(key.reason);
+  if (const auto& assumptions = resolved.installation.chart_assumptions;
+      !assumptions.release.empty())
+    table.notes.insert(assumptions.describe());
   unknown.all_unknown |= !configs.can_tempo_run_with_files();
   add_default_and_omitted_limits(configs, unknown, table);
   table.lacks_persistent_volume = configs.lacks_persistent_volume();

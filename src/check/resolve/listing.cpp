@@ -117,13 +117,16 @@ void assign_results_to_installations(std::span<const discovery::Installation* co
   }
 }
 
-void add_installation_to_report(const discovery::Installation& installation,
-                                std::span<const Gap> gaps, const std::string& namespace_name,
-                                CheckReport& report) {
+void add_installation_to_report(const discovery::Installation& installation, std::vector<Gap> gaps,
+                                const std::string& namespace_name, CheckReport& report) {
   const Place& location = installation.place;
+  gaps.insert(gaps.end(), installation.unknown_tool_keys.begin(),
+              installation.unknown_tool_keys.end());
   report.installations.push_back({location, installation.tool, installation.chart,
                                   installation.tempo_version, gaps.empty(),
                                   find_container_with_unpinned_image(installation) != nullptr});
+  report.installations.back().may_hide_settings =
+      std::ranges::any_of(gaps, [](const Gap& gap) { return gap.kind != GapKind::assumed; });
   for (const Gap& gap : gaps)
     report.not_judged.push_back({.file = gap.place.file.empty() ? location.file : gap.place.file,
                                  .line = gap.place.file.empty() ? location.line : gap.place.line,

@@ -3,6 +3,7 @@
 
 #include <span>
 #include <string>
+#include <vector>
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"
@@ -26,8 +27,7 @@ void assign_results_to_installations(std::span<const discovery::Installation* co
 
 // Adds the installation to the report, and lists each of `gaps` (inputs that could not be read) as
 // not checked. `namespace_name` is used if the installation has no namespace.
-void add_installation_to_report(const discovery::Installation& installation,
-                                std::span<const Gap> gaps, const std::string& namespace_name,
-                                CheckReport& report);
+void add_installation_to_report(const discovery::Installation& installation, std::vector<Gap> gaps,
+                                const std::string& namespace_name, CheckReport& report);
 
 }  // namespace tempo_admission::check

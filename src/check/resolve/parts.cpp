@@ -17,7 +17,6 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/discovery/installation.hpp"
-#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/kube/planned_object.hpp"
@@ -188,6 +187,8 @@ class InstallationFileCollector {
       installation.gaps.push_back({{}, unread_value.path + ": " + unread_value.reason});
     if (installation.chart.name.empty() && !group.made->configs.empty())
       installation.chart.name = group.made->configs.back().back().tempo.chart;
+    if (!group.made->configs.empty())
+      installation.chart_assumptions = group.made->newest_config().assumptions;
     if (!group.made->has_tenants_chart_without_tempo()) parts_.push_back({installation});
     for (const helm::PossibleConfigs& renderings : group.made->configs)
       for (const TenantFile& rendered_config : renderings)
@@ -202,11 +203,10 @@ class InstallationFileCollector {
     if (group.installations.empty()) installation.place = source.place_of(file.position.line);
     if (group.is_secret) installation.gaps.push_back({{}, "values are in a Secret"});
     if (file.kind == TenantFile::Kind::config && !file.is_exact && !file.chart.empty())
-      installation.gaps.push_back(
-          {.place = {},
-           .reason = "the chart's tempo.yaml is not known",
-           .is_from_newer_chart = std::ranges::any_of(group.gaps, &Gap::is_from_newer_chart) ||
-                                  helm::is_after_records(file.chart)});
+      installation.gaps.push_back({.place = {},
+                                   .reason = "the chart's tempo.yaml is not known",
+                                   .is_from_unrecorded_chart = std::ranges::any_of(
+                                       group.gaps, &Gap::is_from_unrecorded_chart)});
     const std::string label = effective_version_label(file);
     UnassignedFile text{.text = {.format = text_format_of(file),
                                  .bytes = file.text,

@@ -153,6 +153,8 @@ class ValuesResolver {
                                                    const yaml::Value& values) const;
   [[nodiscard]] helm::OperatorContext build_operator_context(const yaml::Value& resource) const;
   [[nodiscard]] std::vector<Gap> find_patch_gaps(const yaml::Value& resource) const;
+  [[nodiscard]] helm::TenantFiles generate_files(const Installation& installation,
+                                                 const helm::ReleaseValues& values);
   void render_release_from_values(const Installation& installation, bool shares_files,
                                   std::vector<RenderedRelease>& rendered_releases);
   void handle_unpinned_chart(const Installation& installation, helm::ChartVersion& chart,
@@ -227,6 +229,25 @@ helm::Settings ValuesResolver::build_helm_settings(const Installation& installat
   return settings;
 }
 
+// Both sides of a comparison get the same guess about the chart, because the defaults of two charts
+// would look like a loss. Only values that are clearly for the other chart get a new guess.
+helm::TenantFiles ValuesResolver::generate_files(const Installation& installation,
+                                                 const helm::ReleaseValues& values) {
+  helm::Settings settings = build_helm_settings(installation, values.merged);
+  helm::TenantFiles generated = helm::tenant_files(values, parsed_.documents.texts(), settings);
+  if (!options_.chart_guessed_in_base || !is_chart_guessed(installation, generated))
+    return generated;
+  const std::string earlier = options_.chart_guessed_in_base(installation.place.file);
+  const helm::TenantFile& config = generated.newest_config();
+  const bool is_subchart = config.path != values.root + "tempo.yaml";
+  if (earlier.empty() || earlier == config.tempo.chart || is_subchart ||
+      helm::fits_other_chart(values.merged, earlier))
+    return generated;
+  settings.chart.name = earlier;
+  settings.is_chart_guessed = true;
+  return helm::tenant_files(values, parsed_.documents.texts(), settings);
+}
+
 void ValuesResolver::render_release_from_values(const Installation& installation, bool shares_files,
                                                 std::vector<RenderedRelease>& rendered_releases) {
   discovery::MergedValues merged = merge_values(*installation.release, parsed_.documents);
@@ -249,8 +270,8 @@ void ValuesResolver::render_release_from_values(const Installation& installation
     group.lines.emplace();
     record_source_lines_of_values(values.merged, parsed_.documents, group);
   }
-  helm::TenantFiles& generated = parsed_.generated.emplace_back(helm::tenant_files(
-      values, parsed_.documents.texts(), build_helm_settings(installation, values.merged)));
+  helm::TenantFiles& generated =
+      parsed_.generated.emplace_back(generate_files(installation, values));
   if (merged.is_enabled && are_releases_from_directory_search())
     run_.exposed_services[&installation] =
         discovery::find_release_services({.installation = installation,
@@ -432,7 +453,7 @@ bool ValuesResolver::is_chart_guessed(const Installation& installation,
 
 // Returns the chart name to suggest to the user. A chart directory such as charts/tempo, as in
 // Grafana's repository, is the best evidence. Otherwise the chart is guessed from the keys in the
-// values, where one stray key can change the guess.
+// values.
 std::string chart_to_suggest(const Installation& installation, const helm::TenantFiles& generated) {
   constexpr std::string_view folder = "charts/";
   const std::string path = installation.release ? installation.release->chart_directory : "";
@@ -453,15 +474,14 @@ void ValuesResolver::add_release_to_report(const InputGroup& group,
                     "comment such as '# tempo-admission/chart: " +
                         chart_to_suggest(*group.installations.front(), generated) + "@VERSION'",
                     GapKind::file});
-  if (gaps.empty() && !generated.configs.empty() &&
-      helm::is_after_records(generated.newest_config().chart))
-    gaps.push_back({{},
-                    "the templates of this chart's release are not known here, so new keys are not "
-                    "checked; try --render",
-                    GapKind::file});
+  // handle_unpinned_chart() has said which release is assumed for a chart without a version.
+  if (!generated.configs.empty() && !generated.newest_config().assumptions.release.empty() &&
+      !run_.unpinned_releases.contains(group.installations.front()->place.text()))
+    gaps.push_back({{}, generated.newest_config().assumptions.describe(), GapKind::assumed});
   add_installation_to_report(*group.installations.front(), gaps, options_.namespace_name, report);
   ListedInstallation& listed_installation = report.installations.back();
-  if (!generated.unread.empty()) listed_installation.is_complete = false;
+  listed_installation.is_complete &= generated.unread.empty();
+  listed_installation.may_hide_settings |= !generated.unread.empty();
   for (const helm::UnreadValue& value : generated.unread) report_unread_value(value, group);
   if (generated.configs.empty()) {
     if (!are_releases_from_directory_search() || generated.has_tenants_chart)

@@ -106,7 +106,7 @@ void finalize_chart_version_and_layers(Installation& installation) {
     installation.gaps.push_back({.place = installation.place,
                                  .reason = "this version of the chart is not known here; try "
                                            "--render, or check what helm template prints",
-                                 .is_from_newer_chart = true});
+                                 .is_from_unrecorded_chart = true});
 }
 
 }  // namespace
@@ -130,6 +130,7 @@ void finalize_drafts(std::vector<InstallationDraft>& drafts, const Repository& r
     if (!installation.release)
       installation.place.namespace_name = draft.declared_place.namespace_name;
     finalize_chart_version_and_layers(installation);
+    installation.set_aside_unknown_tool_keys();
   }
 }
 

@@ -27,6 +27,7 @@
 #include "tempo_admission/discovery/render.hpp"
 #include "tempo_admission/discovery/survey_result.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 
 namespace tempo_admission::discovery {
@@ -217,23 +218,35 @@ RenderKey render_group_key_for_release(const Installation& installation) {
                                                 : installation.place.file + '\n'};
 }
 
+// Replaces the alias of a repository in the chart's name by its address from the helmfile. Returns
+// false if the chart still has no address, because Helm would use the aliases of this machine.
+bool resolve_repository_alias(helm::ChartVersion& chart) {
+  if (chart.address_of_alias.empty()) return has_any_word(chart.name, {"://"});
+  chart.repository = chart.address_of_alias;
+  chart.name.erase(0, chart.name.find('/') + 1);
+  return true;
+}
+
 // Adds the Helm commands that render a release to `render`. Returns false if the user has to run
-// helmfile, Terraform or a script instead. A local chart that a script or Terraform installs can
-// still be rendered with Helm alone.
+// helmfile, Terraform or a script instead. Helm alone can render a local chart of any of them, and
+// a chart whose address is in the helmfile.
 Result<bool> try_plan_helm_commands_for_release(Installation& installation,
                                                 const std::string& namespace_name,
                                                 Repository& repository, Render& render) {
   const auto advice = find_render_manually_advice(installation);
-  if (advice) installation.gaps.push_back(*advice);
-  if (advice && (installation.recipe->chart_file.empty() || installation.tool == Tool::helmfile))
-    return false;
   HelmTemplateRecipe recipe = *installation.recipe;
+  const bool is_helmfile = installation.tool == Tool::helmfile;
+  const bool has_chart =
+      !recipe.chart_file.empty() || (is_helmfile && resolve_repository_alias(recipe.chart));
+  if (advice && !(is_helmfile && has_chart)) installation.gaps.push_back(*advice);
+  if (advice && !has_chart) return false;
   // Applies the default namespace, except to a kustomization's `helmCharts`. kustomize runs Helm
   // before that namespace is known.
   if (recipe.namespace_name.empty() && !is_kustomization(recipe.place.file))
     recipe.namespace_name = namespace_name;
   return plan_helm_template_commands(recipe, repository, render).map([&] {
-    if (advice && !render.gaps.empty()) render.gaps.push_back(*advice);
+    const auto hides_settings = [](const Gap& gap) { return gap.kind != GapKind::assumed; };
+    if (advice && std::ranges::any_of(render.gaps, hides_settings)) render.gaps.push_back(*advice);
     return true;
   });
 }
@@ -256,7 +269,9 @@ std::map<RenderKey, Render> plan_render_commands(std::span<Installation> install
     if (added.value_or(false)) renders.try_emplace(key, std::move(render));
   };
   for (Installation& installation : installations) {
-    if (!needs_kustomize_or_compose_run(installation) || installation.gaps.empty()) continue;
+    if (!needs_kustomize_or_compose_run(installation) ||
+        (installation.gaps.empty() && installation.unknown_tool_keys.empty()))
+      continue;
     Render render{installation.build->renderer, installation.place};
     const auto added = plan_kustomize_or_compose_commands(
         *installation.build, inflated[installation.build.get()], repository, render);

@@ -145,7 +145,10 @@ const helm::TenantFile* find_generated_tempo_yaml(const RenderedRelease& release
       rendered_files.configs.empty() || !std::ranges::all_of(release.values_gaps, is_variable))
     return nullptr;
   const helm::TenantFile& config = rendered_files.configs.front().back();
-  return config.chart.empty() ? nullptr : &config;
+  // What Helm has rendered is more certain than the nearest record of a newer chart.
+  const bool is_superseded =
+      release.installation.is_rendered && !config.assumptions.release.empty();
+  return config.chart.empty() || is_superseded ? nullptr : &config;
 }
 
 // Parses the rendered tempo.yaml. The result borrows from `config` and `documents`.

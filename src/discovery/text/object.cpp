@@ -1,11 +1,13 @@
 #include "discovery/text/object.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 #include "discovery/text/trees.hpp"
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/documents.hpp"
@@ -42,6 +44,14 @@ constexpr std::string_view patch_keys = "postRenderers jsonPatches strategicMerg
 // Keys that can change or remove anything, such as by running a plugin.
 constexpr std::string_view unrestricted_keys =
     "transformers vars openapi plugin kustomize postRenderer valuesMerge";
+// Other keys and flags that supply settings or choose the chart, in any tool. A name that contains
+// "value" need not be listed.
+constexpr std::string_view supplying_keys =
+    "secrets setTemplate setStringTemplate inherit env installedTemplate dependencies directory "
+    "postRendererArgs helm.fileParameters patchesFrom chart.git chart.path chart.ref chartContent "
+    "setFiles artifactOverrides imageStrategy packaged post_renderer postrender transformations "
+    "transforms path tags set set_sensitive set_list set_wo volumes_from imageTags "
+    "helmChartInflationGenerator patchesStrategicMerge patchesJson6902 --post-renderer-args";
 
 bool is_empty(const Value& value) {
   return value.kind == NodeKind::scalar ? is_null(value)
@@ -58,21 +68,22 @@ bool is_known_or_ignorable_key(const std::string& path, const Value& value,
 
 void report_unsupported_keys(const Value& mapping, const std::string& prefix,
                              std::string_view known_keys, const Documents& documents,
-                             std::vector<Gap>& gaps) {
+                             GapKind least_kind, std::vector<Gap>& gaps) {
   for (const Member& member : mapping.members) {
     const std::string path = prefix + member.key;
     if (is_known_or_ignorable_key(path, member.value, known_keys)) continue;
     const bool has_known_keys =
         member.value.kind == NodeKind::mapping && has_any_word(known_keys, {' ' + path + '.'});
     if (has_known_keys) {
-      report_unsupported_keys(member.value, path + '.', known_keys, documents, gaps);
+      report_unsupported_keys(member.value, path + '.', known_keys, documents, least_kind, gaps);
       continue;
     }
     const bool is_patch = is_listed(path, patch_keys);
     if (is_patch && !may_patch_affect_tempo(member.value)) continue;
     const bool may_change_anything = is_patch || is_listed(path, unrestricted_keys);
     gaps.push_back(make_unsupported_key_gap(
-        documents.place(member), path, may_change_anything ? GapKind::patch : GapKind::values));
+        documents.place(member), path,
+        may_change_anything ? GapKind::patch : std::max(least_kind, kind_of_unlisted_key(path))));
   }
 }
 
@@ -112,6 +123,13 @@ Gap make_unsupported_key_gap(Place place, std::string_view key, GapKind kind) {
           kind};
 }
 
+GapKind kind_of_unlisted_key(std::string_view key) {
+  const bool may_supply_settings =
+      is_listed(key, supplying_keys) ||
+      has_any_word(lower_case(key), {"value", "--set", "dynamic.", "$", "{", "<<"});
+  return may_supply_settings ? GapKind::values : GapKind::assumed;
+}
+
 std::string value_path_of_parameter(std::string_view parameter) {
   if (has_any_word(parameter, {"$", "{{"})) return {};
   return std::string(parameter.substr(0, parameter.find('[')));
@@ -127,8 +145,9 @@ bool may_patch_affect_tempo(const Value& patch) {
 }
 
 void report_unsupported_keys(const Value& mapping, std::string_view known_keys,
-                             const Documents& documents, std::vector<Gap>& gaps) {
-  report_unsupported_keys(mapping, {}, ' ' + std::string(known_keys), documents, gaps);
+                             const Documents& documents, std::vector<Gap>& gaps,
+                             GapKind least_kind) {
+  report_unsupported_keys(mapping, {}, ' ' + std::string(known_keys), documents, least_kind, gaps);
 }
 
 void add_declarations(const Object& object, Documents& documents, Declarations& declared) {

@@ -62,6 +62,10 @@ struct Object {
 [[nodiscard]] Gap make_unsupported_key_gap(Place place, std::string_view key,
                                            GapKind kind = GapKind::values);
 
+// Returns the kind of `Gap` for a key or flag that its tool's list lacks. Unless it is known to
+// supply settings, it is assumed to change nothing, so that a tool's next option hides no finding.
+[[nodiscard]] GapKind kind_of_unlisted_key(std::string_view key);
+
 // Returns the value path that a --set parameter affects, for Gap::only_value. Both "a.b" and
 // "a.b[0].c" give "a.b". Returns an empty string if the name contains a variable.
 [[nodiscard]] std::string value_path_of_parameter(std::string_view parameter);
@@ -73,9 +77,11 @@ struct Object {
 
 // Reports each key of the mapping that is not in `known_keys`, by adding it to `gaps`. `known_keys`
 // is a space-separated list. Each item is "key", or "key.inner" to allow only some nested keys, or
-// "key=value" to allow only one value.
+// "key=value" to allow only one value. Pass GapKind::values as `least_kind` if any key of the
+// mapping may supply settings.
 void report_unsupported_keys(const Value& mapping, std::string_view known_keys,
-                             const Documents& documents, std::vector<Gap>& gaps);
+                             const Documents& documents, std::vector<Gap>& gaps,
+                             GapKind least_kind = GapKind::assumed);
 
 // Value paths that only Tempo's charts have.
 inline constexpr auto tempo_only_value_paths = std::to_array<std::string_view>(

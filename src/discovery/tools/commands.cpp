@@ -160,7 +160,7 @@ class HelmCommand {
     } else if (is_listed(flag, "--set --set-string")) {
       for (const auto& assignment : split_flag_value(value)) add_parameter(flag, assignment);
     } else {
-      const GapKind kind = flag == "--post-renderer" ? GapKind::patch : GapKind::values;
+      const GapKind kind = flag == "--post-renderer" ? GapKind::patch : kind_of_unlisted_key(flag);
       release_.origin.gaps.push_back(make_unsupported_key_gap(release_.origin.place, flag, kind));
       if (flag.starts_with("--set-") && split_flag_value(value).size() == 1)
         release_.origin.gaps.back().only_value =

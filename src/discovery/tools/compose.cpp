@@ -274,7 +274,7 @@ class ComposeProject {
     service.context = base_directory + "./" + expanded_text_at(build, "context") +
                       expanded_text_at(build, "") + '/';
     service.dockerfile = text_at_or(build, "dockerfile", "Dockerfile");
-    report_unsupported_keys(build, "context dockerfile", documents_, service.gaps);
+    report_unsupported_keys(build, "context dockerfile", documents_, service.gaps, GapKind::values);
   }
 
   // Merges a `healthcheck`. Its `test` is either a script, which Docker runs with /bin/sh, or a

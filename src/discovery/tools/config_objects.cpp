@@ -11,6 +11,7 @@
 #include "discovery/text/variables.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/discovery/config_map_facts.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
@@ -200,7 +201,7 @@ std::vector<GeneratedObject> read_generators(const Value& kustomization, Documen
       for (Entry& entry : object.generated)
         entry.layer.holder = is_secret ? Layer::Holder::secret : Layer::Holder::plain;
       report_unsupported_keys(generator, "name namespace files literals behavior options type",
-                              documents, object.origin.gaps);
+                              documents, object.origin.gaps, GapKind::values);
       generated_objects.push_back({std::move(object), text_at(generator, "behavior")});
     }
   }

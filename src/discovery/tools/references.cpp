@@ -22,6 +22,7 @@
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
@@ -98,16 +99,9 @@ class HelmReleaseFinder {
   void read() {
     const Value& value = *object_.tree;
     if (text_at(value, "apiVersion").starts_with("source.toolkit.fluxcd.io/")) {
-      const auto address = expanded_text_at(value, "spec.url");
-      const auto version =
-          expanded_text_at(value, find_path(value, "spec.version")      ? "spec.version"
-                                  : find_path(value, "spec.ref.semver") ? "spec.ref.semver"
-                                  : find_path(value, "spec.ref.tag")    ? "spec.ref.tag"
-                                                                        : "spec.ref.digest");
       if (is_listed(object_.kind, "OCIRepository HelmChart HelmRepository"))
-        declared_.sources.push_back({object_.origin,
-                                     object_.kind + '/' + object_.name,
-                                     {text_at_or(value, "spec.chart", address), version, address}});
+        declared_.sources.push_back(
+            {object_.origin, object_.kind + '/' + object_.name, read_flux_source(value)});
       return;
     }
     // Recognizes a local copy of one of Tempo's charts. The description is checked, because other
@@ -134,6 +128,17 @@ class HelmReleaseFinder {
   [[nodiscard]] std::string expanded_text_at(const Value& mapping, std::string_view path) const {
     auto text = path.empty() ? "" : text_at(mapping, path);
     return object_.origin.variables ? expand(text, *object_.origin.variables).text : text;
+  }
+
+  // Reads the chart of one of Flux's sources, which is an object or the `chart` of a HelmRelease.
+  [[nodiscard]] helm::ChartVersion read_flux_source(const Value& source) const {
+    const auto address = expanded_text_at(source, "spec.url");
+    const auto version =
+        expanded_text_at(source, find_path(source, "spec.version")      ? "spec.version"
+                                 : find_path(source, "spec.ref.semver") ? "spec.ref.semver"
+                                 : find_path(source, "spec.ref.tag")    ? "spec.ref.tag"
+                                                                        : "spec.ref.digest");
+    return {text_at_or(source, "spec.chart", address), version, address};
   }
 
   void visit(const Value& value, std::string_view parent) {
@@ -173,6 +178,8 @@ class HelmReleaseFinder {
                      expanded_text_at(mapping, schema.repository)};
     release.directory = name.find('/') == name.npos ? text_at(mapping, "chartPath") : name;
     set_chart_name(name, release);
+    if (has_any_path(mapping, {"chart.spec.url", "chart.spec.ref"}))
+      release.chart = read_flux_source(*find_member(mapping, "chart"));
     for (const Value& alias : items_at(*object_.tree, "repositories"))
       if (name.starts_with(text_at(alias, "name") + '/'))
         release.chart.address_of_alias = text_at(alias, "url");
@@ -201,8 +208,10 @@ class HelmReleaseFinder {
       for (const auto step : names_in_path(key.path)) address.steps.push_back({std::string(step)});
       add_layers(*value, key.key_content, address, release);
     }
+    const bool is_literal = text_at(mapping, "disablePreProcess") == "true";  // This is Fleet's.
     for (ValuesLayerReference& reference : release.layers)
-      reference.layer.variables = variables_for_layer(reference, schema.substitution);
+      reference.layer.variables =
+          variables_for_layer(reference, is_literal ? Substitution::nothing : schema.substitution);
   }
 
   // Records each unknown key of the release as a reason why it is only partly known. In an
@@ -210,11 +219,12 @@ class HelmReleaseFinder {
   // therefore reported once, with the most severe `GapKind` among them.
   void report_unsupported_release_keys(const Value& mapping, const ReleaseSchema& schema,
                                        Origin& origin) const {
-    std::vector<Gap> gaps;
-    report_unsupported_keys(mapping, list_known_keys(schema), documents_, gaps);
     const auto& steps = current_address_.steps;
     const bool is_application_set_element = object_.kind == "ApplicationSet" && steps.size() > 1 &&
                                             steps[steps.size() - 2].key == "elements";
+    std::vector<Gap> gaps;
+    report_unsupported_keys(mapping, list_known_keys(schema), documents_, gaps,
+                            is_application_set_element ? GapKind::values : GapKind::assumed);
     if (!is_application_set_element || gaps.empty()) return append(origin.gaps, gaps);
     origin.gaps.push_back(
         {documents_.place(mapping),
@@ -304,7 +314,7 @@ class HelmReleaseFinder {
     for (std::size_t i = 0; i < value.items.size(); ++i) {
       const Value& item = value.items[i];
       std::vector<Gap> gaps;
-      report_unsupported_keys(item, "name value forceString", documents_, gaps);
+      report_unsupported_keys(item, "name value forceString", documents_, gaps, GapKind::values);
       for (Gap& gap : gaps) gap.only_value = value_path_of_parameter(text_at(item, "name"));
       append(release.origin.gaps, gaps);
       const Value* item_value = find_member(item, "value");

@@ -189,7 +189,7 @@ class HelmResource {
         is_set ? add_parameter(item, argument)
                : add_values(module_.resolve_reference(item), item.line);
     } else if (!is_listed(argument.key, harmless_arguments)) {
-      add_gap(argument.line, argument.key);
+      add_gap(argument.line, argument.key, kind_of_unlisted_key(argument.key));
     }
   }
 
@@ -252,10 +252,9 @@ class HelmResource {
             .variables = module_.variables()};
   }
 
-  void add_gap(std::uint32_t line, const std::string& key) {
-    release_.origin.gaps.push_back(
-        make_unsupported_key_gap({release_.origin.place.file, line}, key,
-                                 key == "postrender" ? GapKind::patch : GapKind::values));
+  void add_gap(std::uint32_t line, const std::string& key, GapKind kind = GapKind::values) {
+    release_.origin.gaps.push_back(make_unsupported_key_gap(
+        {release_.origin.place.file, line}, key, key == "postrender" ? GapKind::patch : kind));
   }
 
   const Module& module_;

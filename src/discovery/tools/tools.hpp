@@ -1,5 +1,5 @@
 // A table that describes how each deployment tool declares a Helm release. If a release has a key
-// that its tool's row does not list, the installation counts as only partly known.
+// that its tool's row does not list, kind_of_unlisted_key() decides what that key may hide.
 #pragma once
 
 #include <utility>
@@ -81,14 +81,19 @@ inline constexpr auto release_schemas = std::to_array<ReleaseSchema>({
      "chart.metadata chart.spec.sourceRef chart.spec.interval chart.spec.reconcileStrategy "
      "chart.spec.verify chartRef interval timeout releaseName targetNamespace storageNamespace "
      "dependsOn install upgrade rollback uninstall test driftDetection maxHistory suspend "
-     "serviceAccountName kubeConfig persistentClient commonMetadata healthCheckExprs waitStrategy",
+     "serviceAccountName kubeConfig persistentClient commonMetadata healthCheckExprs waitStrategy "
+     "postRenderStrategy chart.kind chart.spec.url chart.spec.ref chart.spec.provider "
+     "chart.spec.secretRef chart.spec.certSecretRef chart.spec.proxySecretRef chart.spec.insecure "
+     "chart.spec.serviceAccountName chart.spec.layerSelector chart.spec.timeout "
+     "chart.spec.ignoreMissingValuesFiles",
      Substitution::nothing, {{{"spec.upgrade", "preserveValues"}}}},
     // k3s-io/helm-controller: pkg/controllers/chart/chart.go
     {Tool::k3s, "HelmChart", {"valuesContent"}, "chart", "version", "repo",
      {{{"valuesContent"}, {"values"}, {"set", ValuesSourceKind::typed}}},
      "targetNamespace createNamespace helmVersion bootstrap jobImage backOffLimit timeout repoCA "
      "failurePolicy repoCAConfigMap authSecret authPassCredentials dockerRegistrySecret plainHTTP "
-     "insecureSkipTLSVerify podSecurityContext securityContext takeOwnership"},
+     "insecureSkipTLSVerify podSecurityContext securityContext takeOwnership serverSide "
+     "forceConflicts driver"},
     // kustomize: api/types/helmchartargs.go
     {Tool::kustomize, "helmCharts", {"valuesInline"}, "name", "version", "repo",
      {{{"valuesFile", ValuesSourceKind::files}, {"valuesInline", ValuesSourceKind::patch},
@@ -109,7 +114,8 @@ inline constexpr auto release_schemas = std::to_array<ReleaseSchema>({
      {{{"values"}, {"set", ValuesSourceKind::parameters}, {"setString", ValuesSourceKind::strings}}},
      "name namespace labels needs installed condition createNamespace wait waitForJobs timeout "
      "atomic cleanupOnFail force historyMax hooks kubeContext disableValidation verify devel "
-     "disableValidationOnInstall disableOpenAPIValidation missingFileHandler skipDeps recreatePods",
+     "disableValidationOnInstall disableOpenAPIValidation missingFileHandler skipDeps recreatePods "
+     "rollbackOnFailure forceConflicts takeOwnership serverSide skipSchemaValidation",
      Substitution::references, {{{"helmDefaults", "--set"}, {"helmDefaults", "postRenderer"}}}},
     // kubernetes.core: plugins/modules/helm.py
     {Tool::ansible, "", {"chart_ref"}, "chart_ref", "chart_version", "chart_repo_url",
@@ -122,7 +128,8 @@ inline constexpr auto release_schemas = std::to_array<ReleaseSchema>({
     {Tool::helm, "", {"chart"}, "chart", "version", "repo",
      {{{"values"}, {"valuesFiles", ValuesSourceKind::files}}},
      "name releaseName namespace repository repositoryOpts fetchOpts createNamespace force atomic "
-     "takeOwnership timeoutSeconds waitForJobs maxHistory disableDependencyUpdate",
+     "takeOwnership timeoutSeconds waitForJobs maxHistory disableDependencyUpdate "
+     "skipSchemaValidation disablePreProcess",
      Substitution::braces, {{{"targetCustomizations", "helm"}}}},
 });
 // clang-format on

@@ -1,5 +1,5 @@
 # Written by scripts/chart_shapes.py. src/helm/chart_data.hpp explains the sections.
-tempo-distributed >=1.11.0 <=3.3.0:
+tempo-distributed >=1.11.0 <=4.7.0:
   mappings:
     gateway.enabled gateway.ingress.enabled: [gateway.ingress.labels]
 tempo-distributed >=1.13.0 <=2.26.2:
@@ -13,21 +13,21 @@ tempo-distributed >=1.16.0 <=2.26.2:
     ? ''
     : [compactor.autoscaling]
     compactor.autoscaling.enabled: [compactor.autoscaling.hpa, compactor.autoscaling.keda]
-tempo-distributed >=1.20.0 <=3.3.0:
+tempo-distributed >=1.20.0 <=4.7.0:
   blocks:
     ? ''
     : [queryFrontend.config.metrics]
-tempo-distributed >=1.21.1 <=3.3.0:
+tempo-distributed >=1.21.1 <=4.7.0:
   blocks:
     ? ''
     : [tempo.memberlist.service]
   mappings:
     ? ''
     : [tempo.memberlist.service.annotations]
-tempo-distributed >=1.22.1 <=3.3.0:
+tempo-distributed >=1.22.1 <=4.7.0:
   lists:
     memcachedExporter.enabled: [memcachedExporter.extraArgs]
-tempo-distributed >=1.26.0 <=3.3.0:
+tempo-distributed >=1.26.0 <=4.7.0:
   blocks:
     ? ''
     : [tempo.service]
@@ -35,7 +35,7 @@ tempo-distributed >=1.30.0 <=2.16.4:
   lists:
     ? ''
     : [compactor.extraContainers]
-tempo-distributed >=1.31.0 <=3.3.0:
+tempo-distributed >=1.31.0 <=4.7.0:
   blocks:
     ? ''
     : [distributor.config.log_discarded_spans]
@@ -43,18 +43,18 @@ tempo-distributed >=1.32.6 <=2.26.2:
   blocks:
     ? ''
     : [provisioner]
-tempo-distributed >=1.34.0 <=3.3.0:
+tempo-distributed >=1.34.0 <=4.7.0:
   blocks:
     ? ''
     : [querier.rollingUpdate]
-tempo-distributed >=1.39.0 <=3.3.0:
+tempo-distributed >=1.39.0 <=4.7.0:
   mappings:
     gateway.enabled: [gateway.annotations]
 tempo-distributed >=1.39.2 <=2.15.1:
   lists:
     ? ''
     : [distributor.extraContainers]
-tempo-distributed >=1.40.0 <=3.3.0:
+tempo-distributed >=1.40.0 <=4.7.0:
   blocks:
     ? ''
     : [ingress]
@@ -64,22 +64,22 @@ tempo-distributed >=1.40.2 <=2.26.2:
   mappings:
     ? ''
     : [minio]
-tempo-distributed >=1.40.2 <=3.3.0:
+tempo-distributed >=1.40.2 <=4.7.0:
   mappings:
     ? ''
     : [rollout_operator]
-tempo-distributed >=1.41.2 <=3.3.0:
+tempo-distributed >=1.41.2 <=4.7.0:
   mappings:
     ? ''
     : [memcached.livenessProbe]
-tempo-distributed >=1.42.1 <=3.3.0:
+tempo-distributed >=1.42.1 <=4.7.0:
   lists:
     gateway.enabled: [gateway.extraContainers]
-tempo-distributed >=1.46.0 <=3.3.0:
+tempo-distributed >=1.46.0 <=4.7.0:
   blocks:
     ? ''
     : [distributor.config.cost_attribution]
-tempo-distributed >=1.47.0 <=3.3.0:
+tempo-distributed >=1.47.0 <=4.7.0:
   lists:
     ? ''
     : [global.extraArgs]
@@ -87,7 +87,7 @@ tempo-distributed >=1.47.4 <=2.26.2:
   mappings:
     ? ''
     : [compactor.annotations]
-tempo-distributed >=1.47.4 <=3.3.0:
+tempo-distributed >=1.47.4 <=4.7.0:
   mappings:
     ? ''
     : [distributor.annotations, querier.annotations, queryFrontend.annotations]
@@ -98,12 +98,12 @@ tempo-distributed >=1.52.0 <=2.26.2:
   mappings:
     ? ''
     : [ingester.serviceDiscovery.annotations]
-tempo-distributed >=1.52.0 <=3.3.0:
+tempo-distributed >=1.52.0 <=4.7.0:
   blocks:
     metricsGenerator.enabled: [metricsGenerator.serviceDiscovery]
   mappings:
     metricsGenerator.enabled: [metricsGenerator.serviceDiscovery.annotations]
-tempo-distributed >=1.52.10 <=3.3.0:
+tempo-distributed >=1.52.10 <=4.7.0:
   mappings:
     ? ''
     : [global.podLabels]
@@ -111,19 +111,19 @@ tempo-distributed >=1.52.6 <=2.26.2:
   mappings:
     ? ''
     : [ingester.labels]
-tempo-distributed >=1.53.1 <=3.3.0:
+tempo-distributed >=1.53.1 <=4.7.0:
   mappings:
     ? ''
     : [serviceAccount.labels]
-tempo-distributed >=1.53.2 <=3.3.0:
+tempo-distributed >=1.53.2 <=4.7.0:
   mappings:
     ? ''
     : [global.commonLabels, global.labels]
-tempo-distributed >=1.57.0 <=3.3.0:
+tempo-distributed >=1.57.0 <=4.7.0:
   blocks:
     ? ''
     : [queryFrontend.mcp_server]
-tempo-distributed >=1.58.0 <=3.3.0:
+tempo-distributed >=1.58.0 <=4.7.0:
   blocks:
     metricsGenerator.enabled: [metricsGenerator.persistence]
 tempo-distributed >=1.59.0 <=2.26.2:
@@ -153,7 +153,11 @@ tempo-distributed >=1.9.0 <=2.6.4:
     ? ''
     : [compactor.image, distributor.image, ingester.image, querier.image]
     metricsGenerator.enabled: [metricsGenerator.image]
-tempo-distributed >=1.9.0 <=3.3.0:
+tempo-distributed >=1.9.0 <=4.1.0:
+  blocks:
+    ? ''
+    : [queryFrontend.config.trace_by_id]
+tempo-distributed >=1.9.0 <=4.7.0:
   blocks:
     ? ''
     : [distributor, distributor.appProtocol, distributor.autoscaling, distributor.config, distributor.config.log_received_spans,
@@ -161,10 +165,10 @@ tempo-distributed >=1.9.0 <=3.3.0:
       memcachedExporter, metaMonitoring, metaMonitoring.grafanaAgent, metricsGenerator, querier, querier.appProtocol, querier.autoscaling,
       querier.config, querier.config.frontend_worker, querier.config.search, querier.config.trace_by_id, querier.service,
       queryFrontend, queryFrontend.appProtocol, queryFrontend.autoscaling, queryFrontend.config, queryFrontend.config.search,
-      queryFrontend.config.trace_by_id, queryFrontend.query, queryFrontend.service, queryFrontend.serviceDiscovery, rbac,
-      server, serviceAccount, storage, storage.trace, storage.trace.block, storage.trace.pool, tempo, tempo.image, tempo.memberlist,
-      traces, traces.jaeger, traces.jaeger.grpc, traces.jaeger.thriftBinary, traces.jaeger.thriftCompact, traces.jaeger.thriftHttp,
-      traces.otlp, traces.otlp.grpc, traces.otlp.http, traces.zipkin]
+      queryFrontend.query, queryFrontend.service, queryFrontend.serviceDiscovery, rbac, server, serviceAccount, storage, storage.trace,
+      storage.trace.block, storage.trace.pool, tempo, tempo.image, tempo.memberlist, traces, traces.jaeger, traces.jaeger.grpc,
+      traces.jaeger.thriftBinary, traces.jaeger.thriftCompact, traces.jaeger.thriftHttp, traces.otlp, traces.otlp.grpc, traces.otlp.http,
+      traces.zipkin]
     enterprise.enabled: [enterprise.image]
     gateway.enabled: [gateway.autoscaling, gateway.basicAuth, gateway.image, gateway.ingress, gateway.nginxConfig, gateway.service]
     memcachedExporter.enabled: [memcachedExporter.image]
@@ -212,11 +216,11 @@ tempo-distributed >=2.1.0 <=2.25.3:
   lists:
     ? ''
     : [ingester.extraContainers]
-tempo-distributed >=2.1.0 <=3.3.0:
+tempo-distributed >=2.1.0 <=4.7.0:
   lists:
     ? ''
     : [memcached.extraContainers, queryFrontend.extraContainers]
-tempo-distributed >=2.11.0 <=3.3.0:
+tempo-distributed >=2.11.0 <=4.7.0:
   blocks:
     ? ''
     : [memcachedBloom, memcachedFrontendSearch, memcachedParquetFooter]
@@ -240,7 +244,7 @@ tempo-distributed >=2.12.0 <=2.26.2:
   mappings:
     ? ''
     : [compactor.resources, ingester.resources]
-tempo-distributed >=2.12.0 <=3.3.0:
+tempo-distributed >=2.12.0 <=4.7.0:
   lists:
     ? ''
     : [distributor.extraEnv, global.extraEnv, querier.extraEnv, queryFrontend.extraEnv]
@@ -249,7 +253,7 @@ tempo-distributed >=2.12.0 <=3.3.0:
     ? ''
     : [distributor.resources, global.goSettings, querier.resources, queryFrontend.resources]
     metricsGenerator.enabled: [metricsGenerator.resources]
-tempo-distributed >=2.16.0 <=3.3.0:
+tempo-distributed >=2.16.0 <=4.7.0:
   blocks:
     ? ''
     : [defaults]
@@ -260,7 +264,7 @@ tempo-distributed >=2.16.0 <=3.3.0:
   mappings:
     ? ''
     : [defaults.podAnnotations, defaults.podLabels, defaults.resources]
-tempo-distributed >=2.16.2 <=3.3.0:
+tempo-distributed >=2.16.2 <=4.7.0:
   lists:
     ? ''
     : [querier.extraEnvFrom, querier.extraPorts]
@@ -278,11 +282,11 @@ tempo-distributed >=2.17.0 <=2.26.2:
   mappings:
     backendScheduler.enabled: [backendScheduler.annotations, backendScheduler.config.provider.compaction.compaction, backendScheduler.image,
       backendScheduler.labels, backendScheduler.podAnnotations, backendScheduler.podLabels, backendScheduler.resources, backendScheduler.service.annotations]
-tempo-distributed >=2.17.0 <=3.3.0:
+tempo-distributed >=2.17.0 <=4.7.0:
   blocks:
     ? ''
     : [backendScheduler]
-tempo-distributed >=2.17.3 <=3.3.0:
+tempo-distributed >=2.17.3 <=4.7.0:
   lists:
     ? ''
     : [queryFrontend.extraEnvFrom, queryFrontend.extraPorts]
@@ -310,11 +314,11 @@ tempo-distributed >=2.24.0 <=2.26.2:
       blockBuilder.podLabels, blockBuilder.resources, blockBuilder.service.annotations]
     liveStore.enabled: [liveStore.annotations, liveStore.image, liveStore.labels, liveStore.podAnnotations, liveStore.podLabels,
       liveStore.resources, liveStore.service.annotations]
-tempo-distributed >=2.24.0 <=3.3.0:
+tempo-distributed >=2.24.0 <=4.7.0:
   blocks:
     ? ''
     : [blockBuilder, ingest, ingest.kafka, liveStore]
-tempo-distributed >=2.25.1 <=3.3.0:
+tempo-distributed >=2.25.1 <=4.7.0:
   blocks:
     ? ''
     : [tests, tests.integration]
@@ -322,19 +326,19 @@ tempo-distributed >=2.25.4 <=2.26.2:
   lists:
     ? ''
     : [ingester.extraEnvFrom, ingester.extraPorts]
-tempo-distributed >=2.25.4 <=3.3.0:
+tempo-distributed >=2.25.4 <=4.7.0:
   lists:
     metricsGenerator.enabled: [metricsGenerator.extraEnvFrom]
 tempo-distributed >=2.6.5 <=2.26.2:
   mappings:
     ? ''
     : [compactor.image, ingester.image]
-tempo-distributed >=2.6.5 <=3.3.0:
+tempo-distributed >=2.6.5 <=4.7.0:
   mappings:
     ? ''
     : [distributor.image, querier.image]
     metricsGenerator.enabled: [metricsGenerator.image]
-tempo-distributed >=3.0.0 <=3.3.0:
+tempo-distributed >=3.0.0 <=4.7.0:
   blocks:
     ? ''
     : [backendScheduler.config, backendScheduler.config.provider, backendScheduler.config.provider.compaction, backendScheduler.config.provider.retention,
@@ -358,7 +362,74 @@ tempo-distributed >=3.0.0 <=3.3.0:
       blockBuilder.labels, blockBuilder.podAnnotations, blockBuilder.podLabels, blockBuilder.resources, blockBuilder.service.annotations,
       liveStore.annotations, liveStore.image, liveStore.labels, liveStore.podAnnotations, liveStore.podLabels, liveStore.resources,
       liveStore.service.annotations]
-tempo-distributed >=3.2.0 <=3.3.0:
+tempo-distributed >=3.10.0 <=4.7.0:
+  blocks:
+    ? ''
+    : [liveStore.persistence]
+tempo-distributed >=3.12.0 <=4.7.0:
+  mappings:
+    ? ''
+    : [backendScheduler.livenessProbe, backendScheduler.readinessProbe, backendScheduler.startupProbe, backendWorker.livenessProbe,
+      backendWorker.readinessProbe, backendWorker.startupProbe, blockBuilder.livenessProbe, blockBuilder.readinessProbe, blockBuilder.startupProbe,
+      defaults.livenessProbe, defaults.readinessProbe, defaults.startupProbe, distributor.livenessProbe, distributor.readinessProbe,
+      distributor.startupProbe, liveStore.livenessProbe, liveStore.readinessProbe, liveStore.startupProbe, querier.livenessProbe,
+      querier.readinessProbe, querier.startupProbe, queryFrontend.livenessProbe, queryFrontend.readinessProbe, queryFrontend.startupProbe,
+      tempo.livenessProbe, tempo.readinessProbe, tempo.startupProbe]
+    metricsGenerator.enabled: [metricsGenerator.startupProbe]
+tempo-distributed >=3.13.0 <=4.7.0:
+  mappings:
+    ? ''
+    : [ingest.kafka.sasl, ingest.kafka.sasl.mskIam, ingest.kafka.sasl.oauthbearer, ingest.kafka.tls]
+tempo-distributed >=3.18.0 <=4.7.0:
+  mappings:
+    ? ''
+    : [liveStore.podDisruptionBudget.annotations]
+tempo-distributed >=3.2.0 <=4.7.0:
   blocks:
     ? ''
     : [blockBuilder.podDisruptionBudget, liveStore.podDisruptionBudget]
+tempo-distributed >=3.24.0 <=4.7.0:
+  lists:
+    ? ''
+    : [memcached.extraArgs]
+    memcachedBloom.enabled: [memcachedBloom.extraArgs]
+    memcachedFrontendSearch.enabled: [memcachedFrontendSearch.extraArgs]
+    memcachedParquetFooter.enabled: [memcachedParquetFooter.extraArgs]
+tempo-distributed >=3.27.0 <=4.7.0:
+  blocks:
+    ? ''
+    : [memcachedParquetPage]
+    memcachedParquetPage.enabled: [memcachedParquetPage.service]
+  lists:
+    memcachedParquetPage.enabled: [memcachedParquetPage.extraArgs, memcachedParquetPage.extraContainers]
+  mappings:
+    memcachedParquetPage.enabled: [memcachedParquetPage.annotations, memcachedParquetPage.livenessProbe, memcachedParquetPage.podLabels,
+      memcachedParquetPage.service.annotations]
+tempo-distributed >=3.4.0 <=4.7.0:
+  blocks:
+    ? ''
+    : [liveStore.zoneAwareReplication]
+tempo-distributed >=3.9.0 <=4.7.0:
+  blocks:
+    ? ''
+    : [backendScheduler.persistence]
+tempo-distributed >=4.1.0 <=4.7.0:
+  mappings:
+    memcachedExporter.enabled: [memcachedExporter.livenessProbe, memcachedExporter.readinessProbe]
+tempo-distributed >=4.2.0 <=4.7.0:
+  mappings:
+    ? ''
+    : [queryFrontend.config.trace_by_id]
+tempo-distributed >=4.3.0 <=4.7.0:
+  blocks:
+    metricsGenerator.enabled: [metricsGenerator.autoscaling]
+tempo-distributed >=4.4.0 <=4.7.0:
+  blocks:
+    distributor.autoscaling.enabled: [distributor.autoscaling.keda]
+    gateway.enabled gateway.autoscaling.enabled: [gateway.autoscaling.keda]
+    querier.autoscaling.enabled: [querier.autoscaling.keda]
+    queryFrontend.autoscaling.enabled: [queryFrontend.autoscaling.keda]
+tempo-distributed >=4.7.0 <=4.7.0:
+  blocks:
+    ? ''
+    : [backendScheduler.appProtocol]

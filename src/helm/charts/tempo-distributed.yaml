@@ -22,7 +22,10 @@ releases:
   2.10.7: [2.25.2, 2.25.3, 2.25.4, 2.25.5, 2.26.0, 2.26.1, 2.26.2]
   3.0.0: [3.0.0]
   3.0.2: [3.0.1, 3.0.2, 3.0.3, 3.0.4, 3.0.5, 3.0.6]
-  3.0.3: [3.0.7, 3.1.0, 3.2.0, 3.2.1, 3.2.2, 3.3.0]
+  3.0.3: [3.0.7, 3.1.0, 3.2.0, 3.2.1, 3.2.2, 3.3.0, 3.4.0, 3.5.0, 3.5.1, 3.6.0, 3.6.1, 3.7.0, 3.7.1, 3.7.2]
+  3.1.0: [3.8.0, 3.9.0, 3.10.0, 3.10.1, 3.11.0, 3.11.1, 3.12.0, 3.13.0, 3.14.0, 3.14.1, 3.14.2]
+  3.1.1: [3.14.3, 3.15.0, 3.16.0, 3.17.0, 3.17.1, 3.18.0, 3.19.0, 3.20.0, 3.21.0, 3.22.0, 3.23.0, 3.24.0, 3.25.0, 3.26.0, 3.27.0, 3.27.1, 3.28.0, 3.29.0, 3.29.1, 3.30.0, 3.30.1, 4.0.0, 4.1.0, 4.2.0, 4.2.1, 4.2.2, 4.2.3, 4.3.0, 4.4.0, 4.4.1, 4.4.2, 4.4.3, 4.5.0, 4.5.1]
+  3.1.2: [4.5.2, 4.5.3, 4.6.0, 4.6.1, 4.6.2, 4.6.3, 4.7.0]
 tempo-distributed >=1.9.0 <1.9.4:
   keys:
     "": [image]
@@ -178,6 +181,10 @@ tempo-distributed >=1.9.0 <3.0.3:
       - [metrics_generator.traces_storage, ==metricsGenerator.config.traces_storage]
   keys:
     metricsGenerator.config: [traces_storage]
+tempo-distributed >=1.9.0 <4.6.2:
+  defaults:
+    server.grpc_server_max_recv_msg_size: 4194304
+    server.grpc_server_max_send_msg_size: 4194304
 tempo-distributed >=1.9.0:
   defaults:
     cache.caches: [{memcached: {consistent_hash: true, host: '{{ include "tempo.fullname" . }}-memcached', service: memcached-client, timeout: 500ms}, roles: [parquet-footer, bloom, frontend-search]}]
@@ -230,8 +237,6 @@ tempo-distributed >=1.9.0:
     queryFrontend.config.search.target_bytes_per_job: 104857600
     queryFrontend.config.trace_by_id.query_shards: 50
     reportingEnabled: true
-    server.grpc_server_max_recv_msg_size: 4194304
-    server.grpc_server_max_send_msg_size: 4194304
     server.http_server_read_timeout: 30s
     server.http_server_write_timeout: 30s
     server.logFormat: logfmt
@@ -855,6 +860,10 @@ tempo-distributed >=2.8.0:
 tempo-distributed >=2.11.0 <2.14.1:
   templates:
     config: 1042414349
+tempo-distributed >=2.11.0 <3.24.0:
+  fields:
+    "memcached.enabled":
+      - [cache.caches, [{memcached: {host: release-tempo-memcached, service: memcached-client, consistent_hash: =memcached.consistentHash, timeout: =memcached.timeout}, roles: [parquet-footer, bloom, frontend-search]}]]
 tempo-distributed >=2.11.0:
   defaults:
     memcached.consistentHash: true
@@ -863,8 +872,6 @@ tempo-distributed >=2.11.0:
   fields:
     "!memcached.enabled":
       - [cache, ==cache]
-    "memcached.enabled":
-      - [cache.caches, [{memcached: {host: release-tempo-memcached, service: memcached-client, consistent_hash: =memcached.consistentHash, timeout: =memcached.timeout}, roles: [parquet-footer, bloom, frontend-search]}]]
   keys:
     "": [memcachedBloom, memcachedFrontendSearch, memcachedParquetFooter]
     memcached: [consistentHash, timeout]
@@ -899,9 +906,10 @@ tempo-distributed >=2.14.1:
       - [query_frontend.search.max_result_limit, =queryFrontend.config.search.max_result_limit]
   keys:
     queryFrontend.config.search: [max_result_limit]
-tempo-distributed >=2.16.0:
+tempo-distributed >=2.16.0 <3.13.0:
   containers:
     distributor: {args: [global.extraArgs, defaults.extraArgs, distributor.extraArgs], tag: [distributor.image.tag, tempo.image.tag]}
+tempo-distributed >=2.16.0:
   keys:
     "": [defaults]
     defaults: [affinity, containerSecurityContext, extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, hostAliases, livenessProbe, nodeSelector, podAnnotations, podLabels, podSecurityContext, priorityClassName, readinessProbe, resources, tolerations]
@@ -967,6 +975,18 @@ tempo-distributed >=2.17.0 <3.0.0:
     backendScheduler.dnsConfigOverides: [dnsConfig, enabled]
     backendWorker: [dnsConfigOverides]
     backendWorker.dnsConfigOverides: [dnsConfig, enabled]
+tempo-distributed >=2.17.0 <3.10.1:
+  keys:
+    backendWorker: [persistence]
+    backendWorker.persistence: [annotations, enableStatefulSetRecreationForSizeChange, enabled, inMemory, labels, size, storageClass]
+tempo-distributed >=2.17.0 <4.2.0:
+  defaults:
+    backendScheduler.config.provider.compaction.compaction.compaction_cycle: 30s
+    backendScheduler.config.provider.compaction.compaction.max_time_per_tenant: 5m
+  fields:
+    "backendScheduler.enabled":
+      - [backend_scheduler.provider.compaction.compaction.compaction_cycle, =backendScheduler.config.provider.compaction.compaction.compaction_cycle]
+      - [backend_scheduler.provider.compaction.compaction.max_time_per_tenant, =backendScheduler.config.provider.compaction.compaction.max_time_per_tenant]
 tempo-distributed >=2.17.0:
   containers:
     backend-scheduler: {args: [global.extraArgs, defaults.extraArgs, backendScheduler.extraArgs], tag: [backendScheduler.image.tag, tempo.image.tag], if: [backendScheduler.enabled]}
@@ -978,11 +998,9 @@ tempo-distributed >=2.17.0:
     backendScheduler.config.maintenance_interval: 1m
     backendScheduler.config.provider.compaction.compaction.block_retention: 48h
     backendScheduler.config.provider.compaction.compaction.compacted_block_retention: 1h
-    backendScheduler.config.provider.compaction.compaction.compaction_cycle: 30s
     backendScheduler.config.provider.compaction.compaction.compaction_window: 1h
     backendScheduler.config.provider.compaction.compaction.max_block_bytes: 107374182400
     backendScheduler.config.provider.compaction.compaction.max_compaction_objects: 6000000
-    backendScheduler.config.provider.compaction.compaction.max_time_per_tenant: 5m
     backendScheduler.config.provider.compaction.compaction.retention_concurrency: 10
     backendScheduler.config.provider.compaction.max_compaction_level: 0
     backendScheduler.config.provider.compaction.max_input_blocks: 4
@@ -1006,11 +1024,9 @@ tempo-distributed >=2.17.0:
       - [backend_scheduler.maintenance_interval, =backendScheduler.config.maintenance_interval]
       - [backend_scheduler.provider.compaction.compaction.block_retention, =backendScheduler.config.provider.compaction.compaction.block_retention]
       - [backend_scheduler.provider.compaction.compaction.compacted_block_retention, =backendScheduler.config.provider.compaction.compaction.compacted_block_retention]
-      - [backend_scheduler.provider.compaction.compaction.compaction_cycle, =backendScheduler.config.provider.compaction.compaction.compaction_cycle]
       - [backend_scheduler.provider.compaction.compaction.compaction_window, =backendScheduler.config.provider.compaction.compaction.compaction_window]
       - [backend_scheduler.provider.compaction.compaction.max_block_bytes, =backendScheduler.config.provider.compaction.compaction.max_block_bytes]
       - [backend_scheduler.provider.compaction.compaction.max_compaction_objects, =backendScheduler.config.provider.compaction.compaction.max_compaction_objects]
-      - [backend_scheduler.provider.compaction.compaction.max_time_per_tenant, =backendScheduler.config.provider.compaction.compaction.max_time_per_tenant]
       - [backend_scheduler.provider.compaction.compaction.retention_concurrency, =backendScheduler.config.provider.compaction.compaction.retention_concurrency]
       - [backend_scheduler.provider.compaction.max_compaction_level, =backendScheduler.config.provider.compaction.max_compaction_level]
       - [backend_scheduler.provider.compaction.max_input_blocks, =backendScheduler.config.provider.compaction.max_input_blocks]
@@ -1042,7 +1058,7 @@ tempo-distributed >=2.17.0:
     backendScheduler.persistence: [annotations, enableStatefulSetRecreationForSizeChange, enabled, inMemory, labels, size, storageClass]
     backendScheduler.persistentVolumeClaimRetentionPolicy: [enabled, whenDeleted, whenScaled]
     backendScheduler.service: [annotations]
-    backendWorker: [affinity, annotations, autoscaling, config, containerSecurityContext, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraPorts, extraVolumeMounts, extraVolumes, hostAliases, image, initContainers, labels, lifecycle, livenessProbe, maxUnavailable, nodeSelector, persistence, persistentVolumeClaimRetentionPolicy, podAnnotations, podDisruptionBudget, podLabels, podSecurityContext, priorityClassName, readinessProbe, replicas, resources, service, statefulStrategy, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
+    backendWorker: [affinity, annotations, autoscaling, config, containerSecurityContext, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraPorts, extraVolumeMounts, extraVolumes, hostAliases, image, initContainers, labels, lifecycle, livenessProbe, maxUnavailable, nodeSelector, persistentVolumeClaimRetentionPolicy, podAnnotations, podDisruptionBudget, podLabels, podSecurityContext, priorityClassName, readinessProbe, replicas, resources, service, statefulStrategy, terminationGracePeriodSeconds, tolerations, topologySpreadConstraints]
     backendWorker.autoscaling: [enabled, hpa, keda, maxReplicas, minReplicas]
     backendWorker.autoscaling.hpa: [behavior, enabled, targetCPUUtilizationPercentage, targetMemoryUtilizationPercentage]
     backendWorker.autoscaling.keda: [enabled, triggers]
@@ -1050,7 +1066,6 @@ tempo-distributed >=2.17.0:
     backendWorker.config.backend_scheduler_client: [grpc_client_config]
     backendWorker.config.backoff: [max_period, max_retries, min_period]
     backendWorker.image: [pullSecrets, registry, repository, tag]
-    backendWorker.persistence: [annotations, enableStatefulSetRecreationForSizeChange, enabled, inMemory, labels, size, storageClass]
     backendWorker.persistentVolumeClaimRetentionPolicy: [enabled, whenDeleted, whenScaled]
     backendWorker.service: [annotations]
 tempo-distributed >=2.17.3:
@@ -1116,10 +1131,11 @@ tempo-distributed >=2.24.0 <3.0.0:
     ingester: [enabled]
     liveStore: [dnsConfigOverides, podDisruptionBudget]
     liveStore.dnsConfigOverides: [dnsConfig, enabled]
-tempo-distributed >=2.24.0:
+tempo-distributed >=2.24.0 <3.13.0:
   containers:
     block-builder: {args: [global.extraArgs, defaults.extraArgs, blockBuilder.extraArgs], tag: [blockBuilder.image.tag, tempo.image.tag], if: [blockBuilder.enabled]}
     live-store: {args: [global.extraArgs, defaults.extraArgs, liveStore.extraArgs], tag: [liveStore.image.tag, tempo.image.tag], if: [liveStore.enabled]}
+tempo-distributed >=2.24.0:
   defaults:
     blockBuilder.config.partitions_per_instance: 1
     ingest.kafka.address: ''
@@ -1176,9 +1192,10 @@ tempo-distributed >=2.25.4 <3.0.0:
     ingester.dnsConfigOverides: [dnsConfig, enabled]
     metricsGenerator: [dnsConfigOverides]
     metricsGenerator.dnsConfigOverides: [dnsConfig, enabled]
-tempo-distributed >=2.25.4:
+tempo-distributed >=2.25.4 <3.13.0:
   containers:
     metrics-generator: {args: [global.extraArgs, defaults.extraArgs, metricsGenerator.extraArgs], tag: [metricsGenerator.image.tag, tempo.image.tag], if: [metricsGenerator.enabled]}
+tempo-distributed >=2.25.4:
   keys:
     metricsGenerator: [containerSecurityContext, extraPorts, lifecycle, livenessProbe, podSecurityContext, readinessProbe]
     metricsGenerator.persistence: [inMemory]
@@ -1236,7 +1253,7 @@ tempo-distributed >=3.0.0:
     provisioner.securityContext: [runAsGroup, runAsNonRoot, runAsUser]
     querier.podDisruptionBudget: [enabled, unhealthyPodEvictionPolicy]
     queryFrontend.podDisruptionBudget: [enabled, unhealthyPodEvictionPolicy]
-tempo-distributed >=3.0.3:
+tempo-distributed >=3.0.3 <3.13.0:
   templates:
     config: 3163715038
 tempo-distributed >=3.2.0:
@@ -1256,3 +1273,241 @@ tempo-distributed >=3.2.1:
 tempo-distributed >=3.2.2:
   defaults:
     queryFrontend.config.metrics.query_backend_after: 15m
+tempo-distributed >=3.4.0:
+  keys:
+    liveStore: [zoneAwareReplication]
+    liveStore.zoneAwareReplication: [enabled, maxUnavailable, noDownscale, podDisruptionBudget, prepareDownscale, rolloutOperatorManagedExternally, topologyKey, zones]
+    liveStore.zoneAwareReplication.podDisruptionBudget: [crossZoneEvictionDelay, enabled, maxUnavailable, podNamePartitionRegex, podNameRegexGroup]
+    liveStore.zoneAwareReplication.prepareDownscale: [enabled, httpPath, minTimeBetweenZonesDownscale]
+tempo-distributed >=3.5.0:
+  keys:
+    tempo: [useHeadlessGoverningService]
+tempo-distributed >=3.9.0:
+  keys:
+    backendScheduler: [walEmptyDir]
+tempo-distributed >=3.10.0:
+  keys:
+    liveStore: [persistence, persistentVolumeClaimRetentionPolicy, walEmptyDir]
+    liveStore.persistence: [annotations, enableStatefulSetRecreationForSizeChange, enabled, inMemory, labels, size, storageClass]
+    liveStore.persistentVolumeClaimRetentionPolicy: [enabled, whenDeleted, whenScaled]
+tempo-distributed >=3.11.0:
+  keys:
+    backendScheduler: [startupProbe]
+    backendWorker: [startupProbe]
+    blockBuilder: [startupProbe]
+    defaults: [startupProbe]
+    distributor: [startupProbe]
+    liveStore: [startupProbe]
+    metricsGenerator: [startupProbe]
+    querier: [startupProbe]
+    queryFrontend: [startupProbe]
+    tempo: [startupProbe]
+tempo-distributed >=3.13.0 <3.19.0:
+  fields:
+    "!ingest.kafka.sasl.existingSecret !ingest.kafka.sasl.mechanism ingest.kafka.address ingest.kafka.sasl.username":
+      - [ingest.kafka.sasl_username, ==ingest.kafka.sasl.username]
+    "!ingest.kafka.sasl.existingSecret ingest.kafka.address ingest.kafka.sasl.mechanism=PLAIN ingest.kafka.sasl.username":
+      - [ingest.kafka.sasl_username, ==ingest.kafka.sasl.username]
+    "!ingest.kafka.sasl.existingSecret ingest.kafka.address ingest.kafka.sasl.mechanism=SCRAM-SHA-256 ingest.kafka.sasl.username":
+      - [ingest.kafka.sasl_username, ==ingest.kafka.sasl.username]
+    "!ingest.kafka.sasl.existingSecret ingest.kafka.address ingest.kafka.sasl.mechanism=SCRAM-SHA-512 ingest.kafka.sasl.username":
+      - [ingest.kafka.sasl_username, ==ingest.kafka.sasl.username]
+  templates:
+    config: 183875571
+tempo-distributed >=3.13.0:
+  containers:
+    block-builder: {args: [global.extraArgs, defaults.extraArgs, blockBuilder.extraArgs], tag: [blockBuilder.image.tag, tempo.image.tag], if: [blockBuilder.enabled], flags: {ingest.kafka.sasl.existingSecret: [-ingest.sasl-username=$(TEMPO_KAFKA_SASL_USERNAME), -ingest.sasl-password=$(TEMPO_KAFKA_SASL_PASSWORD)], ingest.kafka.sasl.mskIam.existingSecret: [-ingest.sasl-msk-iam-access-key=$(TEMPO_KAFKA_SASL_MSK_IAM_ACCESS_KEY), -ingest.sasl-msk-iam-secret-key=$(TEMPO_KAFKA_SASL_MSK_IAM_SECRET_KEY)], ingest.kafka.sasl.oauthbearer.existingSecret: [-ingest.sasl-oauthbearer-token=$(TEMPO_KAFKA_SASL_OAUTHBEARER_TOKEN)]}}
+    distributor: {args: [global.extraArgs, defaults.extraArgs, distributor.extraArgs], tag: [distributor.image.tag, tempo.image.tag], flags: {ingest.kafka.sasl.existingSecret: [-ingest.sasl-username=$(TEMPO_KAFKA_SASL_USERNAME), -ingest.sasl-password=$(TEMPO_KAFKA_SASL_PASSWORD)], ingest.kafka.sasl.mskIam.existingSecret: [-ingest.sasl-msk-iam-access-key=$(TEMPO_KAFKA_SASL_MSK_IAM_ACCESS_KEY), -ingest.sasl-msk-iam-secret-key=$(TEMPO_KAFKA_SASL_MSK_IAM_SECRET_KEY)], ingest.kafka.sasl.oauthbearer.existingSecret: [-ingest.sasl-oauthbearer-token=$(TEMPO_KAFKA_SASL_OAUTHBEARER_TOKEN)]}}
+    live-store: {args: [global.extraArgs, defaults.extraArgs, liveStore.extraArgs], tag: [liveStore.image.tag, tempo.image.tag], if: [liveStore.enabled], flags: {ingest.kafka.sasl.existingSecret: [-ingest.sasl-username=$(TEMPO_KAFKA_SASL_USERNAME), -ingest.sasl-password=$(TEMPO_KAFKA_SASL_PASSWORD)], ingest.kafka.sasl.mskIam.existingSecret: [-ingest.sasl-msk-iam-access-key=$(TEMPO_KAFKA_SASL_MSK_IAM_ACCESS_KEY), -ingest.sasl-msk-iam-secret-key=$(TEMPO_KAFKA_SASL_MSK_IAM_SECRET_KEY)], ingest.kafka.sasl.oauthbearer.existingSecret: [-ingest.sasl-oauthbearer-token=$(TEMPO_KAFKA_SASL_OAUTHBEARER_TOKEN)]}}
+    metrics-generator: {args: [global.extraArgs, defaults.extraArgs, metricsGenerator.extraArgs], tag: [metricsGenerator.image.tag, tempo.image.tag], if: [metricsGenerator.enabled], flags: {ingest.kafka.sasl.existingSecret: [-ingest.sasl-username=$(TEMPO_KAFKA_SASL_USERNAME), -ingest.sasl-password=$(TEMPO_KAFKA_SASL_PASSWORD)], ingest.kafka.sasl.mskIam.existingSecret: [-ingest.sasl-msk-iam-access-key=$(TEMPO_KAFKA_SASL_MSK_IAM_ACCESS_KEY), -ingest.sasl-msk-iam-secret-key=$(TEMPO_KAFKA_SASL_MSK_IAM_SECRET_KEY)], ingest.kafka.sasl.oauthbearer.existingSecret: [-ingest.sasl-oauthbearer-token=$(TEMPO_KAFKA_SASL_OAUTHBEARER_TOKEN)]}}
+  defaults:
+    ingest.kafka.sasl.existingSecret: ''
+    ingest.kafka.sasl.mechanism: ''
+    ingest.kafka.sasl.mskIam.accessKey: ''
+    ingest.kafka.sasl.mskIam.existingSecret: ''
+    ingest.kafka.sasl.mskIam.filePath: ''
+    ingest.kafka.sasl.mskIam.httpSocketPath: ''
+    ingest.kafka.sasl.mskIam.httpSocketTimeout: ''
+    ingest.kafka.sasl.mskIam.secretKey: ''
+    ingest.kafka.sasl.mskIam.sessionToken: ''
+    ingest.kafka.sasl.mskIam.userAgent: ''
+    ingest.kafka.sasl.oauthbearer.existingSecret: ''
+    ingest.kafka.sasl.oauthbearer.extensions: {}
+    ingest.kafka.sasl.oauthbearer.filePath: ''
+    ingest.kafka.sasl.oauthbearer.httpSocketPath: ''
+    ingest.kafka.sasl.oauthbearer.httpSocketTimeout: ''
+    ingest.kafka.sasl.oauthbearer.token: ''
+    ingest.kafka.sasl.oauthbearer.zid: ''
+    ingest.kafka.sasl.password: ''
+    ingest.kafka.sasl.username: ''
+    ingest.kafka.tls.caPath: ''
+    ingest.kafka.tls.certPath: ''
+    ingest.kafka.tls.enabled: false
+    ingest.kafka.tls.insecureSkipVerify: false
+    ingest.kafka.tls.keyPath: ''
+    ingest.kafka.tls.minVersion: ''
+    ingest.kafka.tls.serverName: ''
+  fields:
+    "!ingest.kafka.sasl.existingSecret !ingest.kafka.sasl.mechanism ingest.kafka.address ingest.kafka.sasl.password":
+      - [ingest.kafka.sasl_password, ==ingest.kafka.sasl.password]
+    "!ingest.kafka.sasl.existingSecret ingest.kafka.address ingest.kafka.sasl.mechanism=PLAIN ingest.kafka.sasl.password":
+      - [ingest.kafka.sasl_password, ==ingest.kafka.sasl.password]
+    "!ingest.kafka.sasl.existingSecret ingest.kafka.address ingest.kafka.sasl.mechanism=SCRAM-SHA-256 ingest.kafka.sasl.password":
+      - [ingest.kafka.sasl_password, ==ingest.kafka.sasl.password]
+    "!ingest.kafka.sasl.existingSecret ingest.kafka.address ingest.kafka.sasl.mechanism=SCRAM-SHA-512 ingest.kafka.sasl.password":
+      - [ingest.kafka.sasl_password, ==ingest.kafka.sasl.password]
+    "!ingest.kafka.sasl.mskIam.existingSecret ingest.kafka.address ingest.kafka.sasl.mechanism=AWS_MSK_IAM ingest.kafka.sasl.mskIam.accessKey":
+      - [ingest.kafka.sasl_msk_iam_access_key, ==ingest.kafka.sasl.mskIam.accessKey]
+    "!ingest.kafka.sasl.mskIam.existingSecret ingest.kafka.address ingest.kafka.sasl.mechanism=AWS_MSK_IAM ingest.kafka.sasl.mskIam.secretKey":
+      - [ingest.kafka.sasl_msk_iam_secret_key, ==ingest.kafka.sasl.mskIam.secretKey]
+    "!ingest.kafka.sasl.mskIam.existingSecret ingest.kafka.address ingest.kafka.sasl.mechanism=AWS_MSK_IAM ingest.kafka.sasl.mskIam.sessionToken":
+      - [ingest.kafka.sasl_msk_iam_session_token, ==ingest.kafka.sasl.mskIam.sessionToken]
+    "!ingest.kafka.sasl.oauthbearer.existingSecret ingest.kafka.address ingest.kafka.sasl.mechanism=OAUTHBEARER ingest.kafka.sasl.oauthbearer.token":
+      - [ingest.kafka.sasl_oauthbearer_token, ==ingest.kafka.sasl.oauthbearer.token]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism":
+      - [ingest.kafka.sasl_mechanism, =ingest.kafka.sasl.mechanism]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=AWS_MSK_IAM ingest.kafka.sasl.mskIam.filePath":
+      - [ingest.kafka.sasl_msk_iam_file_path, ==ingest.kafka.sasl.mskIam.filePath]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=AWS_MSK_IAM ingest.kafka.sasl.mskIam.httpSocketPath":
+      - [ingest.kafka.sasl_msk_iam_http_socket_path, ==ingest.kafka.sasl.mskIam.httpSocketPath]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=AWS_MSK_IAM ingest.kafka.sasl.mskIam.httpSocketTimeout":
+      - [ingest.kafka.sasl_msk_iam_http_socket_timeout, =ingest.kafka.sasl.mskIam.httpSocketTimeout]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=AWS_MSK_IAM ingest.kafka.sasl.mskIam.userAgent":
+      - [ingest.kafka.sasl_msk_iam_user_agent, ==ingest.kafka.sasl.mskIam.userAgent]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=OAUTHBEARER ingest.kafka.sasl.oauthbearer.extensions":
+      - [ingest.kafka.sasl_oauthbearer_extensions, ==ingest.kafka.sasl.oauthbearer.extensions]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=OAUTHBEARER ingest.kafka.sasl.oauthbearer.filePath":
+      - [ingest.kafka.sasl_oauthbearer_file_path, ==ingest.kafka.sasl.oauthbearer.filePath]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=OAUTHBEARER ingest.kafka.sasl.oauthbearer.httpSocketPath":
+      - [ingest.kafka.sasl_oauthbearer_http_socket_path, ==ingest.kafka.sasl.oauthbearer.httpSocketPath]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=OAUTHBEARER ingest.kafka.sasl.oauthbearer.httpSocketTimeout":
+      - [ingest.kafka.sasl_oauthbearer_http_socket_timeout, =ingest.kafka.sasl.oauthbearer.httpSocketTimeout]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=OAUTHBEARER ingest.kafka.sasl.oauthbearer.zid":
+      - [ingest.kafka.sasl_oauthbearer_zid, ==ingest.kafka.sasl.oauthbearer.zid]
+    "ingest.kafka.address ingest.kafka.tls.caPath ingest.kafka.tls.enabled":
+      - [ingest.kafka.tls_ca_path, ==ingest.kafka.tls.caPath]
+    "ingest.kafka.address ingest.kafka.tls.certPath ingest.kafka.tls.enabled":
+      - [ingest.kafka.tls_cert_path, ==ingest.kafka.tls.certPath]
+    "ingest.kafka.address ingest.kafka.tls.enabled":
+      - [ingest.kafka.tls_enabled, true]
+    "ingest.kafka.address ingest.kafka.tls.enabled ingest.kafka.tls.insecureSkipVerify":
+      - [ingest.kafka.tls_insecure_skip_verify, true]
+    "ingest.kafka.address ingest.kafka.tls.enabled ingest.kafka.tls.keyPath":
+      - [ingest.kafka.tls_key_path, ==ingest.kafka.tls.keyPath]
+    "ingest.kafka.address ingest.kafka.tls.enabled ingest.kafka.tls.minVersion":
+      - [ingest.kafka.tls_min_version, =ingest.kafka.tls.minVersion]
+    "ingest.kafka.address ingest.kafka.tls.enabled ingest.kafka.tls.serverName":
+      - [ingest.kafka.tls_server_name, ==ingest.kafka.tls.serverName]
+  keys:
+    ingest.kafka: [sasl, tls]
+    ingest.kafka.sasl: [existingSecret, mechanism, mskIam, oauthbearer, password, passwordKey, username, usernameKey]
+    ingest.kafka.sasl.mskIam: [accessKey, accessKeyKey, existingSecret, filePath, httpSocketPath, httpSocketTimeout, secretKey, secretKeyKey, sessionToken, sessionTokenKey, userAgent]
+    ingest.kafka.sasl.oauthbearer: [existingSecret, extensions, filePath, httpSocketPath, httpSocketTimeout, token, tokenKey, zid]
+    ingest.kafka.tls: [caPath, certPath, enabled, insecureSkipVerify, keyPath, minVersion, serverName]
+tempo-distributed >=3.17.0:
+  keys:
+    gateway: [lifecycle, strategy]
+tempo-distributed >=3.18.0:
+  keys:
+    liveStore.podDisruptionBudget: [annotations]
+tempo-distributed >=3.19.0 <4.2.0:
+  templates:
+    config: 3298263323
+tempo-distributed >=3.19.0:
+  fields:
+    "!ingest.kafka.sasl.mechanism ingest.kafka.address ingest.kafka.sasl.username":
+      - [ingest.kafka.sasl_username, ==ingest.kafka.sasl.username]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=PLAIN ingest.kafka.sasl.username":
+      - [ingest.kafka.sasl_username, ==ingest.kafka.sasl.username]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=SCRAM-SHA-256 ingest.kafka.sasl.username":
+      - [ingest.kafka.sasl_username, ==ingest.kafka.sasl.username]
+    "ingest.kafka.address ingest.kafka.sasl.mechanism=SCRAM-SHA-512 ingest.kafka.sasl.username":
+      - [ingest.kafka.sasl_username, ==ingest.kafka.sasl.username]
+tempo-distributed >=3.20.0:
+  keys:
+    defaults: [statefulSetRecreateJob]
+    defaults.statefulSetRecreateJob: [image]
+    defaults.statefulSetRecreateJob.image: [registry, repository, tag]
+tempo-distributed >=3.22.0:
+  keys:
+    queryFrontend.appProtocol: [http]
+tempo-distributed >=3.24.0:
+  fields:
+    "memcached.enabled":
+      - [cache.caches, [{memcached: {host: release-tempo-memcached, service: memcached-client, consistent_hash: =memcached.consistentHash, timeout: =memcached.timeout, max_item_size: 5242880}, roles: [parquet-footer, bloom, frontend-search]}]]
+  keys:
+    memcached: [allocatedMemory, connectionLimit, maxItemMemory]
+    memcachedBloom: [allocatedMemory, connectionLimit, maxItemMemory]
+    memcachedFrontendSearch: [allocatedMemory, connectionLimit, maxItemMemory]
+    memcachedParquetFooter: [allocatedMemory, connectionLimit, maxItemMemory]
+tempo-distributed >=3.25.0:
+  keys:
+    memcached: [allocatedCPU, deriveResources]
+    memcachedBloom: [allocatedCPU, deriveResources]
+    memcachedFrontendSearch: [allocatedCPU, deriveResources]
+    memcachedParquetFooter: [allocatedCPU, deriveResources]
+tempo-distributed >=3.26.0:
+  keys:
+    memcachedBloom.podDisruptionBudget: [unhealthyPodEvictionPolicy]
+    memcachedFrontendSearch.podDisruptionBudget: [unhealthyPodEvictionPolicy]
+    memcachedParquetFooter.podDisruptionBudget: [unhealthyPodEvictionPolicy]
+tempo-distributed >=3.27.0:
+  keys:
+    "": [memcachedParquetPage]
+    memcachedParquetPage: [affinity, allocatedCPU, allocatedMemory, annotations, connectionLimit, consistentHash, deriveResources, enabled, extraArgs, extraContainers, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes, image, initContainers, livenessProbe, maxItemMemory, maxUnavailable, nodeSelector, podAnnotations, podDisruptionBudget, podLabels, priorityClassName, readinessProbe, replicas, resources, service, timeout, tolerations, topologySpreadConstraints]
+    memcachedParquetPage.image: [pullSecrets, registry, repository, tag]
+    memcachedParquetPage.podDisruptionBudget: [enabled, unhealthyPodEvictionPolicy]
+    memcachedParquetPage.service: [annotations]
+tempo-distributed >=4.1.0:
+  keys:
+    memcachedExporter: [livenessProbe, readinessProbe]
+tempo-distributed >=4.2.0:
+  fields:
+    "backendScheduler.config.provider.compaction.compaction.compaction_cycle backendScheduler.enabled":
+      - [backend_scheduler.provider.compaction.compaction.compaction_cycle, =backendScheduler.config.provider.compaction.compaction.compaction_cycle]
+    "backendScheduler.config.provider.compaction.compaction.max_time_per_tenant backendScheduler.enabled":
+      - [backend_scheduler.provider.compaction.compaction.max_time_per_tenant, =backendScheduler.config.provider.compaction.compaction.max_time_per_tenant]
+    "queryFrontend.config.trace_by_id.blocks_per_shard?":
+      - [query_frontend.trace_by_id.blocks_per_shard, =queryFrontend.config.trace_by_id.blocks_per_shard]
+  keys:
+    queryFrontend.config.trace_by_id: [blocks_per_shard]
+  templates:
+    config: 2235858692
+tempo-distributed >=4.3.0:
+  keys:
+    metricsGenerator: [autoscaling, labels]
+    metricsGenerator.autoscaling: [enabled, hpa, keda, maxReplicas, minReplicas]
+    metricsGenerator.autoscaling.hpa: [behavior, enabled, targetCPUUtilizationPercentage, targetMemoryUtilizationPercentage]
+    metricsGenerator.autoscaling.keda: [advanced, annotations, cooldownPeriod, enabled, fallback, initialCooldownPeriod, pollingInterval, triggers]
+tempo-distributed >=4.4.0:
+  keys:
+    "": [allocatedMemory, connectionLimit, maxItemMemory]
+    allocatedMemory: [autoscaling, enabled]
+    allocatedMemory.autoscaling: [enabled, keda]
+    allocatedMemory.autoscaling.keda: [enabled, triggers]
+    connectionLimit: [autoscaling, enabled]
+    connectionLimit.autoscaling: [enabled, keda]
+    connectionLimit.autoscaling.keda: [enabled, triggers]
+    distributor: [enabled, kind, labels]
+    distributor.autoscaling: [keda]
+    distributor.autoscaling.keda: [advanced, annotations, cooldownPeriod, enabled, fallback, initialCooldownPeriod, pollingInterval, triggers]
+    gateway: [kind, labels]
+    gateway.autoscaling: [keda]
+    gateway.autoscaling.keda: [advanced, annotations, cooldownPeriod, enabled, fallback, initialCooldownPeriod, pollingInterval, triggers]
+    maxItemMemory: [autoscaling, enabled]
+    maxItemMemory.autoscaling: [enabled, keda]
+    maxItemMemory.autoscaling.keda: [enabled, triggers]
+    querier: [enabled, kind, labels]
+    querier.autoscaling: [keda]
+    querier.autoscaling.keda: [advanced, annotations, cooldownPeriod, enabled, fallback, initialCooldownPeriod, pollingInterval, triggers]
+    queryFrontend: [enabled, kind, labels]
+    queryFrontend.autoscaling: [keda]
+    queryFrontend.autoscaling.keda: [advanced, annotations, cooldownPeriod, enabled, fallback, initialCooldownPeriod, pollingInterval, triggers]
+tempo-distributed >=4.6.2:
+  defaults:
+    server.grpc_server_max_recv_msg_size: 16777216
+    server.grpc_server_max_send_msg_size: 16777216
+tempo-distributed >=4.7.0:
+  keys:
+    backendScheduler: [appProtocol]
+    backendScheduler.appProtocol: [grpc]

@@ -1,25 +1,28 @@
 # Written by scripts/chart_shapes.py. src/helm/chart_data.hpp explains the sections.
-tempo >=1.10.0 <=2.2.4:
+tempo >=1.10.0 <=3.2.2:
   blocks:
     ? ''
     : [networkPolicy]
     networkPolicy.enabled: [networkPolicy.egress]
-tempo >=1.11.0 <=2.2.4:
+tempo >=1.11.0 <=3.2.2:
   mappings:
     ? ''
     : [global]
-tempo >=1.15.0 <=2.2.4:
+tempo >=1.15.0 <=3.2.2:
   mappings:
     ? ''
     : [tempo.receivers]
-tempo >=1.20.0 <=2.2.4:
+tempo >=1.20.0 <=3.2.2:
   mappings:
     ? ''
     : [service.labels]
-tempo >=1.24.2 <=2.2.4:
+tempo >=1.24.2 <=2.4.0:
   blocks:
-    tempo.metricsGenerator.enabled: [tempo.metricsGenerator.storage, tempo.metricsGenerator.traces_storage]
-tempo >=1.8.0 <=2.2.4:
+    tempo.metricsGenerator.enabled: [tempo.metricsGenerator.traces_storage]
+tempo >=1.24.2 <=3.2.2:
+  blocks:
+    tempo.metricsGenerator.enabled: [tempo.metricsGenerator.storage]
+tempo >=1.8.0 <=3.2.2:
   blocks:
     ? ''
     : [persistence, service, serviceAccount, serviceMonitor, tempo, tempo.metricsGenerator, tempoQuery]
@@ -34,3 +37,15 @@ tempo >=1.8.0 <=2.2.4:
     : [annotations, extraLabels, podAnnotations, podLabels, service.annotations, serviceAccount.annotations, serviceAccount.labels]
     serviceMonitor.enabled: [serviceMonitor.additionalLabels, serviceMonitor.annotations]
     tempoQuery.enabled tempoQuery.ingress.enabled: [tempoQuery.ingress.labels]
+tempo >=2.3.0 <=3.2.2:
+  mappings:
+    ? ''
+    : [global.commonLabels]
+tempo >=3.0.0 <=3.2.2:
+  mappings:
+    ? ''
+    : [tempo.backendScheduler]
+tempo >=3.2.0 <=3.2.2:
+  mappings:
+    ? ''
+    : [tempo.backendWorker]

@@ -14,8 +14,11 @@ releases:
   2.10.5: [2.1.2, 2.2.0]
   2.10.6: [2.2.1, 2.2.2]
   2.10.7: [2.2.3]
-  2.10.8: [2.2.4]
+  2.10.8: [2.2.4, 2.3.0, 2.4.0]
   3.0.3: [3.0.0]
+  3.1.0: [3.1.0, 3.2.0]
+  3.1.1: [3.2.1]
+  3.1.2: [3.2.2]
 tempo >=1.8.0 <1.12.0:
   templates:
     config: 2590533969
@@ -184,6 +187,15 @@ tempo >=2.2.0:
       - [stream_over_http_enabled, =tempo.streamOverHttpEnabled]
   keys:
     tempo: [streamOverHttpEnabled]
+tempo >=2.3.0:
+  keys:
+    "": [route]
+tempo >=3.0.0 <3.2.0:
+  fields:
+    "tempo.backendScheduler":
+      - [backend_scheduler, ==tempo.backendScheduler]
+  templates:
+    config: 120673360
 tempo >=3.0.0:
   defaults:
     tempo.backendScheduler: {}
@@ -192,14 +204,19 @@ tempo >=3.0.0:
   fields:
     "":
       - [backend_scheduler.provider.compaction.compaction.block_retention, ==tempo.retention]
-    "tempo.backendScheduler":
-      - [backend_scheduler, ==tempo.backendScheduler]
     "tempo.backendWorker":
       - [backend_worker, ==tempo.backendWorker]
     "tempo.liveStore":
       - [live_store, ==tempo.liveStore]
   keys:
-    "": [route]
     tempo: [backendScheduler, backendWorker, liveStore]
+tempo >=3.2.0:
+  fields:
+    "":
+      - [backend_scheduler, ==tempo.backendScheduler]
+      - [backend_worker.compaction.block_retention, ==tempo.retention]
+    "tempo.backendScheduler.provider.compaction.compaction":
+      - [backend_scheduler.provider.compaction.compaction, ==tempo.backendScheduler.provider.compaction.compaction]
+      - [backend_worker.compaction, ==tempo.backendScheduler.provider.compaction.compaction]
   templates:
-    config: 120673360
+    config: 430771578

@@ -107,8 +107,9 @@ bool confirms_loss_by_values(const Suppression& entry, const LossCause& cause) {
   // A move may be certain for the webhook and uncertain for `check`, so either code confirms it.
   const bool confirms_location = entry.new_value.starts_with("place-") &&
                                  entry.new_value == format_new_storage_location(cause);
-  return (entry.code == finding_code_of(cause) && matches_old_and_new_value(entry, cause)) ||
-         confirms_location || confirms_change_to_variable(entry, cause);
+  const bool has_code = entry.code == finding_code_of(cause) || cause.is_doubted;
+  return (has_code && matches_old_and_new_value(entry, cause)) || confirms_location ||
+         confirms_change_to_variable(entry, cause);
 }
 
 // Returns a `newValue` that identifies a change by a digest of the written contents, for use when
@@ -293,7 +294,9 @@ std::size_t count_expired_confirmations(const LossCause& cause, const Model& mod
 void attach_suggested_confirmation(std::span<const LossCause> causes, ConfirmationStyle style,
                                    const ChangeContext& context, Finding& finding) {
   Suppression entry;
-  entry.code = finding_code_of(causes.front());
+  // The webhook sees the real files, and will have no doubt.
+  entry.code =
+      causes.front().is_doubted ? code::change_loses_traces.code : finding_code_of(causes.front());
   if (!context.namespace_name.empty()) entry.namespaces = {std::string(context.namespace_name)};
   if (kube::is_dns_subdomain(context.config_map)) entry.config_map = context.config_map;
   entry.release = context.release;

@@ -382,6 +382,7 @@ Loss build_loss_finding_for_group(const CauseGroup& group, const Model& model,
                         .evidence = strictest_evidence_in_group(group, collector)},
             .handling = {.confirmation = group.confirmed_by}};
   loss.is_of_new_tenant = std::ranges::all_of(group.causes, &LossCause::is_of_new_tenant);
+  loss.is_doubted = std::ranges::any_of(group.causes, &LossCause::is_doubted);
   loss.finding.loss.expired_confirmations =
       count_expired_confirmations(first_cause, model, context);
   set_loss_file_and_position(first_cause, loss);
@@ -401,7 +402,8 @@ void drop_repeated_uncertain_causes(std::vector<LossCause>& causes) {
         !is_one_of(cause.missing, reported_reasons))
       reported_reasons.push_back(cause.missing);
   std::erase_if(causes, [&](const LossCause& cause) {
-    if (cause.kind == LossCause::Kind::retention || cause.is_certain()) return false;
+    if (cause.kind == LossCause::Kind::retention || cause.is_certain() || cause.is_doubted)
+      return false;
     const bool is_repeat = is_one_of(cause.missing, reported_reasons);
     reported_reasons.push_back(cause.missing);
     return is_repeat;

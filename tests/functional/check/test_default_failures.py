@@ -131,8 +131,8 @@ def test_a_longer_retention_passes(tmp_path):
 
 
 def test_an_unknown_chart_fails_only_with_loss(tmp_path):
-    assert status(tmp_path, release(96, "9.0.0"), base=release(96)) == 0
-    assert status(tmp_path, release(96, "9.0.0"), "--fail-on=loss", base=release(96)) == 1
+    assert status(tmp_path, release(96, "3.99.0"), base=release(96)) == 0
+    assert status(tmp_path, release(96, "3.99.0"), "--fail-on=loss", base=release(96)) == 1
 
 
 @pytest.mark.parametrize(("hours", "expected"), [(900, 1), (96, 0)])

@@ -78,13 +78,13 @@ tempo.yaml (values.yaml:1)
 
 Breaks:
 
-- values.yaml:1:1: the chart tempo-distributed-3.3.0 needs Kafka: Tempo 3.0 writes spans to it, not to ingesters; run a Kafka \
+- values.yaml:1:1: the chart tempo-distributed-3.7.2 needs Kafka: Tempo 3.0 writes spans to it, not to ingesters; run a Kafka \
 broker, and set 'ingest.kafka.address'
 
 Changes:
 
-- values.yaml:13:1: the chart tempo-distributed-3.3.0 does not read 'compactor'; only chart versions before 3.0.0 read it
-- values.yaml:16:7: the chart tempo-distributed-3.3.0 does not read 'compactor.config.compaction.block_retention': the \
+- values.yaml:13:1: the chart tempo-distributed-3.7.2 does not read 'compactor'; only chart versions before 3.0.0 read it
+- values.yaml:16:7: the chart tempo-distributed-3.7.2 does not read 'compactor.config.compaction.block_retention': the \
 retention is lost, and traces are deleted after 48h; move it to \
 'backendScheduler.config.provider.compaction.compaction.block_retention'
 

@@ -101,7 +101,7 @@ def test_nothing_runs_without_the_flag_or_for_a_complete_installation(machine):
     assert machine.calls() == []
 
 
-@pytest.mark.parametrize("version", ["3.2.1", "3.x", "2.x"])
+@pytest.mark.parametrize("version", ["3.99.1", "3.x", ">=2"])
 def test_a_release_whose_files_were_not_read_is_rendered(machine, version):
     machine.install("helm")
     machine.report({"app.yaml": argo("tempo", version)})
@@ -202,7 +202,7 @@ def test_a_program_in_the_repository_is_not_found(machine):
     (printing(text(config_map({"a": "b"}))), "the output has no")])
 def test_a_tool_that_misbehaves_leaves_only_its_installation_not_judged(machine, body, reason):
     machine.install("helm", f"if 'bad' in call['input']:\n    {body}\nelse:\n    {printing(manifests(WRONG))}")
-    files = {"a.yaml": argo(version=NEXT, valuesObject={"bad": 1}), "b.yaml": argo(version=NEXT)}
+    files = {"a.yaml": argo("tempo", NEXT, valuesObject={"bad": 1}), "b.yaml": argo("tempo", NEXT)}
     # The healthy tool has the same timeout, and a slow machine may need a longer one.
     for timeout in ("1s", "6s", "40s") if "sleep" in body else ("50s",):
         report = machine.report(files, "--render-timeout", timeout)
@@ -289,6 +289,17 @@ def test_tools_that_run_the_repositorys_commands_are_left_to_the_user(machine, f
     for name in ("helm", "helmfile", "terraform", "sh", "tk", "jsonnet"):
         machine.install(name)
     assert f"{command} | tempo-admission check -" in machine.report(files)["reasons"] and machine.calls() == []
+
+
+@pytest.mark.parametrize(("keys", "is_complete", "advice"), [({}, True, False), ({"secrets": ["a.yaml"]}, False, True),
+                                                             ({"values": ["absent.yaml"]}, False, True), ({"nextYear": 1}, False, False)])
+def test_helm_renders_a_helmfile_release_and_unread_values_keep_it_partial(machine, keys, is_complete, advice):
+    machine.install("helm")
+    repositories = {"repositories": [{"name": "grafana", "url": "https://example.com/charts"}]}
+    report = machine.report({"helmfile.yaml": repositories | helmfile(version=NEXT, **keys)})
+    [call] = machine.calls()
+    assert call["words"][-5:] == [f"--version={NEXT}", "--repo=https://example.com/charts", "--", "traces", "tempo-distributed"]
+    assert report["complete"] == [is_complete] and ("helmfile --file" in report["reasons"]) == advice
 
 
 def test_a_forced_kind_cannot_be_rendered_but_a_pipeline_may_say_false(machine):

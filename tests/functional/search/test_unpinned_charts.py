@@ -98,8 +98,7 @@ def test_an_outage_of_every_tempo_stays_an_outage(tmp_path):
 def test_no_hint_advises_a_field_that_the_newest_tempo_refuses(tmp_path):
     misplaced = {"queryFrontend": {"config": {"search": {"query_ingesters_until": "20m"}}}}
     report = Report(tmp_path, script(PARTS, FOR_TEMPO_2[PARTS] | misplaced))
-    [hint] = [found["hint"] for found in report.findings if "query_ingesters_until" in found["message"]]
-    assert "structuredConfig" not in hint
+    assert report.findings and not [found for found in report.findings if "query_ingesters_until" in f"{found['hint']} {found['message']}"]
 
 
 def test_a_typo_is_not_corrected_to_a_field_that_the_newest_tempo_refuses(tmp_path):

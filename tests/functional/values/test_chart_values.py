@@ -204,7 +204,8 @@ KAFKA = "ingest: {kafka: {address: 'kafka:9092'}}"
     ("3.3.0", KAFKA, "", False),
     ("3.3.0", "tempo: {}", "  valuesFrom: [{kind: Secret, name: in-the-cluster}]\n", False),
     ("2.26.2", "minio: {enabled: true}", "", False),
-    ("4.0.0", "tempo: {}", "", False),
+    ("4.0.0", "tempo: {}", "", True),
+    ("99.0.0", "tempo: {}", "", True),
 ])
 def test_a_complete_release_that_its_chart_refuses_is_an_error(tmp_path, version, values, more, is_refused):
     (tmp_path / "release.yaml").write_text(

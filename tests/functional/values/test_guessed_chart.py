@@ -1,6 +1,7 @@
 """Which chart is assumed for values that name none, or no version of it."""
 
 import pytest
+from changed_installations import LOSS, PullRequest, codes
 from chart_releases import by_flux, fails_gate, found_in, with_code
 from generated_values import with_key
 from repositories import Report
@@ -31,3 +32,22 @@ def test_values_for_a_guessed_chart_are_not_complete(tmp_path, flags, is_complet
 def test_one_stray_block_does_not_change_the_guess(tmp_path):
     values = {"tempo": {"retention": "72h", "distributor": {"a": 1}, "server": {"no_such_field": 1}}}
     assert Report(tmp_path, {"tempo-values.yaml": values}).errors == ["tempo-values.yaml config/unknown-field"]
+
+
+SINGLE = {"tempo": {"retention": "500h"}, "persistence": {"enabled": True}}
+STRAYS = [{"distributor": {"replicas": 2}}, {"ingester": {"replicas": 2}, "compactor": {"replicas": 1}, "gateway": {"enabled": True}},
+          {name: {"replicas": 2} for name in ("distributor", "ingester", "compactor", "querier", "queryFrontend")}]
+
+
+@pytest.mark.parametrize("stray", STRAYS, ids=len)
+def test_both_sides_of_a_comparison_get_one_guess(tmp_path, stray):
+    def said(name, before, after):
+        return codes(PullRequest(tmp_path / name, {"tempo-values.yaml": before}, {"tempo-values.yaml": after}).said())
+
+    assert said("added", SINGLE, SINGLE | stray) == said("removed", SINGLE | stray, SINGLE) == []
+    assert said("cut", SINGLE, with_key(SINGLE | stray, "tempo.retention", "50h")) == [LOSS]
+
+
+def test_a_move_to_the_other_chart_gets_a_new_guess(tmp_path):
+    after = STRAYS[1] | {"storage": {"trace": {"backend": "s3", "s3": {"bucket": "spans", "endpoint": "s3.example.com"}}}}
+    assert LOSS in codes(PullRequest(tmp_path, {"tempo-values.yaml": SINGLE}, {"tempo-values.yaml": after}).said())

@@ -20,12 +20,11 @@ FOR_TEMPO_3 = [{"chart": "tempo@3.0.0", "values": {"tempo": tempo}} for tempo in
 
 def program_up_to(chart, last, directory):
     """A copy of the program in which the embedded records of the chart end at the release `last`."""
-    recorded, reported = ((OUTPUT / f"{chart}{kind}.yaml").read_text() for kind in ("", ".reported"))
+    recorded = (OUTPUT / f"{chart}.yaml").read_text()
     earlier = {version: record for version, record in read_records(recorded).items() if numbers(version) <= numbers(last)}
     program = Path(BINARY).read_bytes()
-    for whole, shorter in ((recorded, chart_text(chart, earlier)), (reported, f"complete_to: {last}\nreleases: {{}}\n")):
-        assert whole.encode() in program and len(shorter) < len(whole)
-        program = program.replace(whole.encode(), shorter.encode().ljust(len(whole.encode()), b"\n"))
+    assert recorded.encode() in program
+    program = program.replace(recorded.encode(), chart_text(chart, earlier).encode().ljust(len(recorded.encode()), b"\n"))
     copy = directory / "tempo-admission"
     copy.write_bytes(program)
     copy.chmod(0o755)

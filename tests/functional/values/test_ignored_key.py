@@ -15,15 +15,17 @@ def test_no_hint_advises_what_is_written(tmp_path):
     found, = found_in(tmp_path, {"a.yaml": by_flux(SINGLE_2, {"retention": "72h", "tempo.retention": "72h"})})
     assert found["hint"].startswith("remove it") and "applies" not in found["message"]
     shards = {"queryFrontend.config.trace_by_id": {"query_shards": 20, "blocks_per_shard": 0}, "ingest.kafka.address": "kafka:9092"}
-    assert "blocks_per_shard" not in str(found_in(tmp_path, {"a.yaml": by_flux(("tempo-distributed", "3.27.0"), shards)}))
+    assert "blocks_per_shard" not in str(found_in(tmp_path, {"a.yaml": by_flux(("tempo-distributed", "4.7.0"), shards)}))
+    hints = [found["hint"] for found in found_in(tmp_path, {"a.yaml": by_flux(("tempo-distributed", "3.27.0"), shards)})]
+    assert "set 'spec.values.tempo.structuredConfig.query_frontend.trace_by_id.blocks_per_shard' to 0" in " ".join(hints)
 
 
-@pytest.mark.parametrize(("version", "path", "advice"), [
-    ("", "ingest.kafka.tls_enabled", "keep it"), ("~3.7", "queryFrontend.config.trace_by_id.blocks_per_shard", "keep it"),
-    ("", "ingest.kafka.colour", "remove it")])
-def test_a_key_that_an_unpinned_chart_may_pass_on_is_kept(tmp_path, version, path, advice):
-    one, = with_code(tmp_path, TOOLS["Flux"](PARTS, version, with_key(KAFKA, path, 1)), "values/ignored-key")
-    assert one["hint"].startswith(advice)
+@pytest.mark.parametrize(("version", "path", "hints"), [
+    ("", "ingest.kafka.tls_enabled", []), ("4.7.0", "ingest.kafka.colour", ["remove it"]),
+    ("~3.7", "queryFrontend.config.trace_by_id.blocks_per_shard", ["only chart versions since 4.2.0 read it"])])
+def test_a_key_that_an_unpinned_chart_may_pass_on_is_kept(tmp_path, version, path, hints):
+    found = with_code(tmp_path, TOOLS["Flux"](PARTS, version, with_key(KAFKA, path, 1)), "values/ignored-key")
+    assert [one["hint"] for one in found] == hints
 
 
 @pytest.mark.parametrize(("tool", "release", "path"), [

@@ -40,9 +40,9 @@ def workers(retention):
 
 
 @pytest.mark.parametrize(("chart", "version", "tempo"), [
-    (SINGLE, "2.9.0", "2.10.8"), (SINGLE, "2.x", "2.10.8"), (SINGLE, "3.0.0", "3.0.3"), (SINGLE, "3.0.4", "3.0.3 or later"),
-    (SINGLE, "3.1.5", "3.1.0"), (SINGLE, "3.2.1", "3.1.1"), (SINGLE, "^3", "3.1.1 or later"), (SINGLE, "41.0.0", "3.1.1 or later"),
-    (DISTRIBUTED, "3.4.0", "3.0.3"), (DISTRIBUTED, "3.12.0", "3.0.3 or later"), (DISTRIBUTED, "3.27.0", "3.1.1"),
+    (SINGLE, "2.9.0", "2.10.8"), (SINGLE, "2.x", "2.10.8"), (SINGLE, "3.0.0", "3.0.3"), (SINGLE, "3.0.4", "3.0.3"),
+    (SINGLE, "3.1.5", "3.1.0"), (SINGLE, "3.2.1", "3.1.1"), (SINGLE, "^3", "3.1.2 or later"), (SINGLE, "41.0.0", "3.1.2 or later"),
+    (DISTRIBUTED, "3.4.0", "3.0.3"), (DISTRIBUTED, "3.12.0", "3.1.0"), (DISTRIBUTED, "3.27.0", "3.1.1"), (DISTRIBUTED, "4.7.0", "3.1.2"),
 ])
 def test_a_chart_runs_the_tempo_of_the_release_before_it_or_a_later_one(tmp_path, chart, version, tempo):
     [listed] = report_of(checked(tmp_path, release(chart, version)))["installations"]
@@ -70,11 +70,11 @@ def test_a_key_that_went_or_is_a_slip_is_a_warning(tmp_path, version, key):
     assert said == [("warning", f"spec.values.tempo.{key}")]
 
 
-@pytest.mark.parametrize("version", ["2.4.0", "2.x", "3.2.1", "41.0.0"])
+@pytest.mark.parametrize("version", ["2.2.77", "3.x", "41.0.0"])
 def test_a_key_that_a_later_chart_may_read_is_left_alone_and_that_is_said(tmp_path, version):
-    done = checked(tmp_path, release(SINGLE, version, {"route": {"main": {"enabled": True}}}))
+    done = checked(tmp_path, release(SINGLE, version, {"nextYear": {"main": {"enabled": True}}}))
     assert done.returncode == 0 and b"values/ignored-key" not in done.stdout
-    assert b"not known here" in done.stdout + done.stderr
+    assert b"new keys are not checked" in done.stdout + done.stderr
 
 
 @pytest.mark.parametrize(("version", "tempo", "count"), [
@@ -110,7 +110,7 @@ def test_the_way_to_a_recorded_chart_may_be_safe(tmp_path, tempo):
 
 @pytest.mark.parametrize(("chart", "old", "new"), [
     (SINGLE, "3.2.1", "3.9.0"), (SINGLE, "40.0.0", "41.0.0"), (SINGLE, "3.2.1", "3.x"),
-    (SINGLE, "3.2.1", "4.0.0-rc.1"), (DISTRIBUTED, "3.3.0", "3.6.0"), (DISTRIBUTED, "3.3.0", "3.27.0"), (DISTRIBUTED, "3.30.0", "3.31.0"),
+    (SINGLE, "3.2.1", "4.0.0-rc.1"), (DISTRIBUTED, "3.3.0", "4.99.0"), (DISTRIBUTED, "3.30.0", "3.31.0"),
 ])
 def test_raising_a_chart_to_one_that_was_not_read_is_not_known(tmp_path, chart, old, new):
     assert set(codes(PullRequest(tmp_path / "raised", release(chart, old), release(chart, new)).said())) == {NOT_KNOWN}
@@ -126,8 +126,8 @@ def test_a_shorter_retention_is_seen_in_a_chart_without_a_version(tmp_path, temp
 
 @pytest.mark.parametrize(("files", "goal", "expected"), [
     (single("2.2.4", retention="1200h"), "3.0", [LOSS]), (single("2.2.4", retention="72h"), "3.0", []),
-    (single("3.0.0", retention="72h"), "3.1", [LOSS]), (single("2.2.4", retention="1200h"), "3.1", [NOT_KNOWN]),
-    (release(DISTRIBUTED, "3.3.0"), "3.1", [NOT_KNOWN]), (single("", retention="1200h"), "3.0", [LOSS]),
+    (single("3.0.0", retention="72h"), "3.1", [LOSS]), (single("2.2.4", retention="1200h"), "3.1", []),
+    (release(DISTRIBUTED, "3.3.0"), "3.1", []), (single("", retention="1200h"), "3.0", [LOSS]),
 ])
 def test_an_upgrade_reads_the_values_as_the_chart_for_that_tempo_does(tmp_path, files, goal, expected):
     assert codes(about_losses(report_of(checked(tmp_path, files, "--upgrade", goal))["losses"])) == expected

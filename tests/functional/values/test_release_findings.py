@@ -41,14 +41,14 @@ def test_a_mistake_is_one_finding_and_its_twin_none(tmp_path, chart, wrong, repa
 
 
 @pytest.mark.parametrize(("tool", "release", "path", "value"), [
-    ("Flux", (SINGLE, "3.0.7"), "tempo.queryFrontend.trace_by_id.blocks_per_shard", 9),
-    ("Argo CD", (PARTS, "3.15.0"), "tempo.structuredConfig.ingest.kafka.tls_ca_path", "/ca"),
-    ("helmfile", (PARTS, "3.20.2"), "tempo.structuredConfig.query_frontend.trace_by_id.blocks_per_shard", 9),
-    ("kustomize", (PARTS, "3.9.0"), "config", "ingest: {kafka: {tls_enabled: true}}\n"),
-    ("umbrella", (PARTS, "3.12.0"), "tempo.structuredConfig.ingest.kafka.tls_server_name", "kafka")])
+    ("Flux", (SINGLE, "3.99.0"), "tempo.queryFrontend.trace_by_id.hedge_after", 9),
+    ("Argo CD", (PARTS, "4.99.0"), "tempo.structuredConfig.ingest.kafka.proxy_address", "proxy"),
+    ("helmfile", (PARTS, "99.0.0"), "tempo.structuredConfig.query_frontend.trace_by_id.hedge_after", 9),
+    ("kustomize", (PARTS, "4.99.0"), "config", "ingest: {kafka: {proxy_address: proxy}}\n"),
+    ("umbrella", (PARTS, "4.99.0"), "tempo.structuredConfig.ingest.kafka.proxy_address", "proxy")])
 def test_a_field_that_the_charts_tempo_may_have_is_kept(tmp_path, tool, release, path, value):
     one, = with_code(tmp_path, TOOLS[tool](*release, with_key(KAFKA, path, value)), "newer-field")
-    assert one["hint"].startswith("keep it")
+    assert one["severity"] == "warning" and "may be new" in one["message"] and "remove" not in (one["hint"] or "")
 
 
 @pytest.mark.parametrize("spans", ["received", "discarded"])

@@ -55,11 +55,12 @@ def test_a_default_that_unread_values_may_replace_is_not_reported(tmp_path):
 
 @pytest.mark.parametrize("version", ["", ">=1.0.0"])
 @pytest.mark.parametrize(("values", "codes"), [
-    ({"resources": {"limits": {"memory": "1Gi"}}}, ["values/ignored-key"]),
+    ({"retention": "1h"}, ["values/ignored-key"]),
+    ({"retention": {"traces": "1h"}, "tempo": {"nextYear": 1}}, []),
     ({"tempo": {"retension": "1h"}}, ["values/ignored-key"]),
     ({"tempo": {"streamOverHttpEnabled": True}, "extraContainers": [{"name": "a"}]}, []),
 ])
-def test_without_a_version_a_key_is_reported_if_no_version_reads_it(tmp_path, version, values, codes):
+def test_without_a_version_a_key_is_reported_if_it_is_misplaced_or_misspelt(tmp_path, version, values, codes):
     reaches_beyond = ["tempo/version-newer"] * version.startswith(">=")
     assert codes_of_release(tmp_path, version, chart="tempo", values=values) == reaches_beyond + codes
 

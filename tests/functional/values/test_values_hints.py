@@ -83,7 +83,7 @@ def test_the_chart_tempo_is_sent_to_its_own_release_for_tempo_3(tmp_path, flags)
 def test_an_image_that_refuses_what_the_chart_writes_is_sent_to_the_chart_for_it():
     values = values_of(DISTRIBUTED, {"tempo.image.tag": "3.0.3"})
     hints = [found["hint"] for found in findings_of(DISTRIBUTED, values) if found["tempoRejects"]]
-    assert [hint for hint in hints if hint] == ["use the chart tempo-distributed-3.3.0, which installs Tempo 3.0.3"]
+    assert [hint for hint in hints if hint] == ["use the chart tempo-distributed-3.7.2, which installs Tempo 3.0.3"]
 
 
 def test_an_upgrade_names_the_keys_that_keep_old_defaults():
