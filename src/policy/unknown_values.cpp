@@ -83,6 +83,14 @@ std::string_view explain_why_field_is_uncertain(std::span<const Gap> gaps, std::
   return {};
 }
 
+bool may_add_volume(const Gap& gap) {
+  const std::string_view path = gap.only_value;
+  const bool may_be_whole_block = path.find('.') == path.npos;
+  return gap.kind == GapKind::patch || may_be_whole_block ||
+         is_one_of(last_significant_key(path), whole_config_keys) ||
+         path.find("persistence") != path.npos || path.find("Volume") != path.npos;
+}
+
 bool may_affect_stored_traces(std::string_view line) {
   // The added space lets " prefix:" match at the start of the line too.
   const std::string padded_line = ' ' + lower_case(line);

@@ -17,6 +17,10 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::string_view explain_why_field_is_uncertain(std::span<const Gap> gaps,
                                                               std::string_view field);
 
+// Returns whether the gap may give Tempo's pods a volume. A single value, such as a password,
+// cannot.
+[[nodiscard]] bool may_add_volume(const Gap& gap);
+
 // Returns whether a line mentions retention, storage or multitenancy, so that editing it may lose
 // stored traces. This is for files that cannot be evaluated at all, such as the templates of a
 // user's own Helm chart.

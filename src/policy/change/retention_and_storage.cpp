@@ -156,7 +156,8 @@ RetentionAndStorage collect_retention_and_storage(tempo::ConfigSources files, co
   if (state.backend.text == "local") {
     const Setting& path = state.address.front();
     record_local_volume(path, setup, state);
-    const bool is_all_known = setup.gaps.empty() && path.is_known() && state.volume.is_known();
+    const bool is_all_known = std::ranges::none_of(setup.gaps, may_add_volume) && path.is_known() &&
+                              state.volume.is_known();
     state.has_no_volume = is_all_known && state.volume.text.empty();
   }
   if (state.backend.text == "s3") {

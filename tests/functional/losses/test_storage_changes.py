@@ -54,6 +54,18 @@ def test_a_claim_stays_behind_in_the_namespace_default_too(tmp_path, before, aft
     assert codes(PullRequest(tmp_path, release(before), release(after)).said()) == expected
 
 
+@pytest.mark.parametrize(("path", "is_loss"), [
+    ("tempo.storage.trace.s3.access_key", False), ("tempo.metricsGenerator.remoteWriteUrl", False), ("persistence.enabled", True),
+    ("extraVolumes[0].name", True), ("tempo.extraVolumeMounts[0].mountPath", True), (None, True)])
+def test_the_first_object_store_is_a_loss_only_if_an_unread_value_may_add_a_volume(tmp_path, path, is_loss):
+    def release(trace):
+        source = {"kind": "Secret", "name": "store"} | ({"targetPath": path} if path else {})
+        return {"release.yaml": flux("3.2.2", chart="tempo", values={"tempo": {"storage": {"trace": trace}}}, valuesFrom=[source])}
+
+    change = PullRequest(tmp_path, release({"backend": "local"}), release({"backend": "gcs", "gcs": {"bucket_name": "spans"}}))
+    assert change.run("check", ".", "--fail-on", "loss").returncode == is_loss
+
+
 def test_a_claim_of_its_own_cannot_change_its_class_unseen(tmp_path):
     workload = deployment(container())
     pod = workload["spec"]["template"]["spec"]
