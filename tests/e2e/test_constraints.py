@@ -10,9 +10,8 @@ import yaml
 from harness.tools import REPOSITORY, binary, tool
 
 CHART = "tempo-distributed"
-RECORDS = [yaml.load((REPOSITORY / "src" / "helm" / "charts" / name).read_text(), yaml.BaseLoader)
-           for name in (f"{CHART}.yaml", f"{CHART}.reported.yaml")]
-TEMPO_OF = {release: tempo for records in RECORDS for tempo, releases in records["releases"].items() for release in releases}
+RECORDS = yaml.load((REPOSITORY / "src" / "helm" / "charts" / f"{CHART}.yaml").read_text(), yaml.BaseLoader)
+TEMPO_OF = {release: tempo for tempo, releases in RECORDS["releases"].items() for release in releases}
 SIGNS = ["", "", "=", "!=", ">", "<", "<", ">=", "=>", "<=", "<=", "=<", "~", "~>", "^"]
 CHOSEN = ["~>1.32.0", "1.20 - 1.48", "^1.20.0 >=1.30.0", "*", "^*", "<=*", "!=*", ">*", "~0.0.0", "~0", "01.020.1", "1.x.3",
           "1.20.xx", "1.x.xx", "<1.30.0-01", "<2 1.20 - 1.30", "<2, 1.20 - 1.30", "1.10 - 1.40 1.20 - 1.30", "1.20 -1.30",

@@ -183,8 +183,11 @@ def test_a_write_that_several_webhooks_send_is_answered_once(cluster, overlappin
     namespace = cluster.create_namespace("once")
     warned = cluster.api.create(tenants(namespace, "overrides: {a: {ingestion: {rate_limit_bytes: 9, burst_size_bytes: 9}}}", labels=GOLD))
     assert warned.ok and len([line for line in warned.warnings if "tenants/above-maximum" in line]) == 1, warned.warnings
+    probe = tenants(namespace, BAD_OVERRIDES, "probe", labels=GOLD)
     for replica in overlapping.replicas:
         overlapping.route_to(replica.address)
+        # The API server may first try a connection that was just cut, and these webhooks fail open. A dry run writes no Event.
+        wait_until(lambda: cluster.api.create(probe, dry_run=True).code == 422, "a refusal")
         assert cluster.api.create(tenants(namespace, BAD_OVERRIDES, "bad", labels=GOLD)).code == 422
         assert cluster.api.create(tenants(namespace, BAD_OVERRIDES, f"after-{replica.name}", labels=GOLD)).code == 422
     wait_until(lambda: len(events()) >= 3, "the Events")
