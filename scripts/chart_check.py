@@ -28,8 +28,8 @@ def split(path: str) -> Keys:
 def merged(lower: Any, upper: Any, *, removes_nulls: bool = False) -> Any:
     if not (isinstance(lower, dict) and isinstance(upper, dict)):
         return upper
-    return lower | {key: merged(lower.get(key), value, removes_nulls=removes_nulls) for key, value in upper.items()
-                    if not (removes_nulls and value is None)}
+    both = lower | {key: merged(lower.get(key), value, removes_nulls=removes_nulls) for key, value in upper.items()}
+    return {key: value for key, value in both.items() if not (removes_nulls and key in upper and value is None)}
 
 
 def section(record: Record, name: str) -> list[tuple[str, Any]]:

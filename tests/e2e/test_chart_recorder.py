@@ -35,7 +35,7 @@ spec:
           image: grafana/tempo:{{ .Values.tempo.tag | default .Chart.AppVersion }}
           args: [-config.file=/conf/tempo.yaml{{ range $flag, $_ := .Values.tempo.extraArgs }}, "-{{ $flag }}"{{ end }}]
 """
-DEFAULTS = {"retention": "24h", "scheduler": {}, "storage": {}, "per_tenant_overrides": {}, "extraArgs": {}, "tag": ""}
+DEFAULTS = {"retention": "24h", "scheduler": {}, "storage": {"wal": "/wal"}, "per_tenant_overrides": {}, "extraArgs": {}, "tag": ""}
 
 
 @pytest.fixture
@@ -47,7 +47,7 @@ def output(tmp_path, monkeypatch):
     return tmp_path / "tempo.yaml"
 
 
-def clone(folder, config=CONFIG, template=TEMPLATE, own_values="tempo: {mode: b}"):
+def clone(folder, config=CONFIG, template=TEMPLATE, own_values="tempo: {mode: b, storage: {wal: null}}"):
     files = {"Chart.yaml": json.dumps({"apiVersion": "v2", "name": "tempo", "version": "1.1.0", "appVersion": "3.1.0",
                                        "dependencies": [{"name": "absent", "version": "1.0.0"}]}),
              "values.yaml": json.dumps({"tempo": DEFAULTS, "config": config}), "ci/own.yaml": own_values,
