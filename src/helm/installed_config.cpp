@@ -90,6 +90,10 @@ std::size_t count_ignored_keys(const ChartValues& values) {
   return count;
 }
 
+bool has_chart_record(const Installation& installation) {
+  return installation.label && has_nearest_record(*installation.label);
+}
+
 // Builds the tempo.yaml files of one installation.
 class ConfigWriter {
  public:
@@ -106,7 +110,7 @@ class ConfigWriter {
     file.chart = installation_.label.value_or("");
     file.tempo = running_tempo(installation_, values, texts_);
     file.text = "{}\n";
-    file.is_exact = installation_.label && has_nearest_record(*installation_.label);
+    file.is_exact = has_chart_record(installation_);
     file.is_whole = installation_.is_complete && (installation_.is_named || file.is_exact);
     file.is_config_map = string_of(find_path(user_values_, "configStorageType")) != "Secret";
     return file;
@@ -260,10 +264,6 @@ std::string effective_tempo_version(const TenantFile& file, const ChartContext& 
   if (context.has_field("target", tag)) return tag;
   return context.is_installed_release && tag.empty() ? std::string(context.values.release->tempo)
                                                      : "";
-}
-
-bool has_chart_record(const Installation& installation) {
-  return installation.label && has_nearest_record(*installation.label);
 }
 
 // Returns whether the chart version and all of its values are known. This requires a directory

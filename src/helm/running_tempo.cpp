@@ -161,9 +161,6 @@ TempoContainer described(const ChartContainer& container, const Installation& in
     if (tempo.is_alone) add_own_services(container, installation, tempo.ports);
   }
   tempo.arguments = arguments_of(container, installation, values, texts);
-  // A key that only a newer chart reads may mount a volume.
-  if (installation.label && !is_recorded(*installation.label) && !ignored_keys(values).empty())
-    tempo.mount_paths = {};
   return tempo;
 }
 
@@ -197,6 +194,13 @@ bool runs_release(const ChartContainer& container, const Installation& installat
                   std::string_view tag) {
   return (installation.label || !tag.empty()) &&
          is_released_image(repository_of(container, *installation.values), tag);
+}
+
+// A key that only a newer chart reads may mount a volume.
+void forget_uncertain_mounts(const Installation& installation, const ChartValues& values,
+                             RunningTempo& tempo) {
+  if (installation.label && !is_recorded(*installation.label) && !ignored_keys(values).empty())
+    for (TempoContainer& container : tempo.containers) container.mount_paths = {};
 }
 
 // The chart `tempo` writes the tag of its image into the label, and tempo-distributed its own
@@ -290,6 +294,7 @@ RunningTempo running_tempo(const Installation& installation, const ChartValues& 
     one.has_released_image =
         !has_other_image && runs_release(container, installation, tempo.images.back().tag);
   }
+  forget_uncertain_mounts(installation, values, tempo);
   if (may_have_no_components(installation, values)) tempo.targets.clear();
   name_versions(tempo);
   return tempo;
