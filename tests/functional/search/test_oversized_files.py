@@ -20,4 +20,5 @@ def test_another_tools_file_is_listed(tmp_path):
     {"all.yaml": text(config_map({"tempo.yaml": CONFIG})) + f"filler: {FILLER}\n"},
     {"inventory.json": INVENTORY, "helmfile.yaml": helmfile(values=["inventory.json"])}], ids=["manifests", "values"])
 def test_a_file_that_tempo_needs_ends_the_run(tmp_path, files):
-    assert run(tmp_path, files, ".").returncode == 2
+    done = run(tmp_path, files, ".")
+    assert done.returncode == 2 and next(iter(files)) in done.stderr

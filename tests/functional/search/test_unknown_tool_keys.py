@@ -48,9 +48,10 @@ def test_a_loss_beside_an_unknown_key_fails_and_names_the_key(tmp_path, tool, be
 
 
 @pytest.mark.parametrize("tool", TOOLS)
-@pytest.mark.parametrize("outage", ["no receiver", "no Kafka"])
-def test_an_outage_beside_an_unknown_key_fails(tmp_path, tool, outage):
-    assert PullRequest(tmp_path, files(tool, UNKNOWN), files(tool, UNKNOWN, outage)).run("check").returncode == 1
+@pytest.mark.parametrize(("outage", "code"), [("no receiver", "config/unreachable-receiver"), ("no Kafka", "values/not-rendered")])
+def test_an_outage_beside_an_unknown_key_fails(tmp_path, tool, outage, code):
+    done = PullRequest(tmp_path, files(tool, UNKNOWN), files(tool, UNKNOWN, outage)).run("check")
+    assert done.returncode == 1 and code in done.stdout.decode()
 
 
 @pytest.mark.parametrize("tool", TOOLS)

@@ -33,6 +33,7 @@ def test_the_newest_charts_values_have_the_same_losses_and_outages_in_a_later_re
 
     major = NEWEST[chart].split(".")[0]
     expected = harms_with(NEWEST[chart])
+    assert bool(expected[1]) == (change not in ("a longer retention", "Kafka's credentials"))
     if change == "a removed flag" and chart == "tempo":
         expected = (0, [])  # No Tempo has had this flag, so a later one may.
     for version in (f"{major}.99.0", f"{major}.x", LATER_MAJOR, f"{LATER_MAJOR}-rc.1", f">{NEWEST[chart]}"):
@@ -81,12 +82,14 @@ def test_a_loss_beside_a_new_key_fails_names_the_key_and_does_not_restore_the_ol
     assert "backendScheduler" not in found["hint"] and "--render" in found["hint"]
 
 
-def test_such_a_loss_fails_too_in_values_that_no_release_refers_to(tmp_path):
+def test_a_loss_beside_a_new_key_fails_in_values_that_no_release_refers_to(tmp_path):
     def beside(retention, **more):
         return {"helmfile.yaml": helmfile(version=LATER, values=["values.yaml"]), "values.yaml": values_with(DISTRIBUTED, {}),
                 "values-spare.yaml": values_with(DISTRIBUTED, {"per_tenant_overrides.shop.compaction.block_retention": retention} | more)}
 
-    assert PullRequest(tmp_path, beside("900h"), beside("90h", nextYear=1)).run("check").returncode == 1
+    change = PullRequest(tmp_path, beside("900h"), beside("90h", nextYear=1))
+    assert change.run("check").returncode == 1
+    assert [one["code"] for one in change.findings() if one["severity"] == "error"] == [LOSS]
 
 
 def test_one_confirmation_serves_for_such_a_loss_and_for_the_webhook(tmp_path):
