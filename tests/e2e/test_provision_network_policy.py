@@ -19,10 +19,10 @@ def release(cluster, folder, request):
     return release
 
 
-def policy_of(release):
-    stored = release.cluster.kubectl("get", "networkpolicy", NAME, "--namespace", release.namespace, "--ignore-not-found", "--output=yaml")
-    policy = yaml.safe_load(stored.stdout)
-    return policy and (policy["metadata"]["uid"], policy["spec"])
+def policies_of(release):
+    """The UID and the spec of each NetworkPolicy of the release, by its name."""
+    stored = release.cluster.kubectl("get", "networkpolicy", "--namespace", release.namespace, "--output=yaml")
+    return {policy["metadata"]["name"]: (policy["metadata"]["uid"], policy["spec"]) for policy in yaml.safe_load(stored.stdout)["items"]}
 
 
 def test_an_install_explains_both_choices(release):
@@ -31,17 +31,17 @@ def test_an_install_explains_both_choices(release):
     assert (helm.returncode, runs, UNSET in helm.stderr, len(choices)) == (1, [], True, 2)
     for choice in map(yaml.safe_load, choices):
         assert release.upgrade(**choice)[0].returncode == 0
-        assert bool(policy_of(release)) == choice["networkPolicy"]["enabled"]
+        assert bool(policies_of(release)) == choice["networkPolicy"]["enabled"]
 
 
 @pytest.mark.parametrize("enabled", [True, False])
 def test_only_an_upgrade_that_ends_access_may_omit_the_value_and_it_leaves_the_policy_alone(release, enabled):
     release.upgrade(f"--set=networkPolicy.enabled={enabled},networkPolicy.alsoFrom[0].ipBlock.cidr=10.1.0.0/16")
-    policy = policy_of(release)
-    assert bool(policy) == enabled
+    policy = policies_of(release)
+    assert policy.keys() == ({NAME, f"{NAME}-scale-down"} if enabled else set())
     for news in ({"write": ROTATED}, {"write": ROTATED | {"status": "inactive"}}):
         helm, _ = release.upgrade(tenantsByName={"maps": {}, "news": news})
-        assert (helm.returncode, policy_of(release), UNSET in helm.stdout) == (0, policy, True), helm.stderr
+        assert (helm.returncode, policies_of(release), UNSET in helm.stdout) == (0, policy, True), helm.stderr
         assert set(release.writers()) == {"maps"}  # A rotated token has another user name.
         assert UNSET in release.upgrade()[0].stderr
     assert "write-news" not in release.secret("tempo-gateway-htpasswd")[".htpasswd"]
@@ -68,4 +68,4 @@ def test_the_changelogs_step_migrates_values_that_relied_on_the_default(release,
         release.helm("upgrade", CHART, "--reuse-values")
         values.write_text(f"{values.read_text()}{step}\n")
         release.helm("upgrade", CHART, "--values", values)
-    assert (release.versions(), policy_of(release)) == (secrets, None)
+    assert (release.versions(), policies_of(release)) == (secrets, {})

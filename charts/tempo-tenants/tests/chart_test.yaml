@@ -103,6 +103,7 @@ tests:
 
 - it: lets only Tempo and the named peers reach the components
   template: networkpolicy.yaml
+  documentIndex: 0
   asserts:
   - equal:
       path: spec.ingress
@@ -110,6 +111,22 @@ tests:
       - from:
         - podSelector: {matchLabels: {app.kubernetes.io/name: tempo}}
         - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
+
+- it: lets the rollout-operator reach only the HTTP port of live-stores
+  template: networkpolicy.yaml
+  documentSelector: {path: metadata.name, value: tenants-tempo-tenants-scale-down}
+  set: {networkPolicy.tempoLabels: {app.kubernetes.io/name: traces}}
+  asserts:
+  - equal:
+      path: spec
+      value:
+        podSelector:
+          matchLabels: {app.kubernetes.io/name: traces}
+          matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [live-store]}]
+        policyTypes: [Ingress]
+        ingress:
+        - from: [{podSelector: {matchLabels: {app.kubernetes.io/name: rollout-operator}}}]
+          ports: [{port: http-metrics, protocol: TCP}]
 
 - it: needs a choice about the NetworkPolicy
   template: configmap.yaml
@@ -119,6 +136,7 @@ tests:
 
 - it: lets the Job reach the admin API
   template: networkpolicy.yaml
+  documentIndex: 0
   set: {backend: admin-api, adminApi.url: "https://admin"}
   asserts:
   - contains:
