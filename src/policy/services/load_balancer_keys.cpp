@@ -13,6 +13,7 @@ constexpr auto load_balancer_prefixes = std::to_array<std::string_view>({
     // AWS, Azure, Alibaba Cloud, DigitalOcean and most other providers share this prefix.
     "service.beta.kubernetes.io/",
     "service.kubernetes.io/ibm-",
+    "service.kubernetes.io/local-svc-",
     "service.kubernetes.io/qcloud-",
     "service.kubernetes.io/tke-",
     "service.cloud.tencent.com/",

@@ -43,7 +43,8 @@ def documented_prefixes():
 
 def test_an_update_gets_the_owner_and_a_warning_for_each_providers_setting(answer):
     settings = {prefix + "pool": "private" for prefix in documented_prefixes()}
-    assert {"metallb.io/pool", "networking.gke.io/pool", "io.cilium/lb-ipam-pool", "service.kubernetes.io/qcloud-pool"} < settings.keys()
+    assert {"metallb.io/pool", "networking.gke.io/pool", "io.cilium/lb-ipam-pool", "service.kubernetes.io/qcloud-pool",
+            "service.kubernetes.io/local-svc-pool"} < settings.keys()
     for key, value in settings.items():
         response = answer(rules({key: value, OWNER: "tracing"}), gateway(), gateway())
         (warning,) = response["warnings"]
