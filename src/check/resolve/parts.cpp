@@ -201,7 +201,6 @@ class InstallationFileCollector {
                           Installation installation, const TenantFile& file) {
     if (!is_file_read_by_tempo(file)) return;
     if (group.installations.empty()) installation.place = source.place_of(file.position.line);
-    if (group.is_secret) installation.gaps.push_back({{}, "values are in a Secret"});
     if (file.kind == TenantFile::Kind::config && !file.is_exact && !file.chart.empty())
       installation.gaps.push_back({.place = {},
                                    .reason = "the chart's tempo.yaml is not known",
