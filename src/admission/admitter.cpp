@@ -40,23 +40,6 @@ Admission give_up() {
   return refuse(504, "the request timed out");
 }
 
-// The log needs the complete decision afterwards, so the response borrows its members by move and
-// returns them, without a copy.
-std::string encode(const kube::AdmissionRequest& request, policy::Decision& decision) {
-  kube::AdmissionResponse response{.uid = request.uid,
-                                   .allowed = decision.allowed,
-                                   .patch = std::move(decision.patch),
-                                   .status = std::move(decision.denial),
-                                   .warnings = std::move(decision.warnings),
-                                   .audit_annotations = std::move(decision.audit_annotations)};
-  auto body = kube::encode_review(request.review_version, response);
-  decision.patch = std::move(response.patch);
-  decision.denial = std::move(response.status);
-  decision.warnings = std::move(response.warnings);
-  decision.audit_annotations = std::move(response.audit_annotations);
-  return body;
-}
-
 bool is_checked_release(const policy::Policy& policy, const policy::Question& question) {
   return !policy::checked_release_name(policy, question).empty();
 }
@@ -98,6 +81,23 @@ void answer_probe(const policy::Policy& policy, kube::Phase phase, policy::Decis
 }
 
 }  // namespace
+
+// The log needs the complete decision afterwards, so the response borrows its members by move and
+// returns them, without a copy.
+std::string encode(const kube::AdmissionRequest& request, policy::Decision& decision) {
+  kube::AdmissionResponse response{.uid = request.uid,
+                                   .allowed = decision.allowed,
+                                   .patch = std::move(decision.patch),
+                                   .status = std::move(decision.denial),
+                                   .warnings = std::move(decision.warnings),
+                                   .audit_annotations = std::move(decision.audit_annotations)};
+  auto body = kube::encode_review(request.review_version, response);
+  decision.patch = std::move(response.patch);
+  decision.denial = std::move(response.status);
+  decision.warnings = std::move(response.warnings);
+  decision.audit_annotations = std::move(response.audit_annotations);
+  return body;
+}
 
 Admitter::Admitter(kube::JsonLimits limits) : reader_(limits) {}
 

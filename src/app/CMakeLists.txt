@@ -92,6 +92,7 @@ add_room(app
     serve/refusals.cpp
     serve/registration_check.cpp
     serve/reloader.cpp
+    serve/repeated_warnings.cpp
     serve/serve_command.cpp
     serve/server_events.cpp
     serve_flags.cpp

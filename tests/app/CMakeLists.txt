@@ -40,6 +40,7 @@ add_room_test(app
     serve/decision_log_test.cpp
     serve/metric_family_test.cpp
     serve/registration_check_test.cpp
+    serve/repeated_warnings_test.cpp
     webhooks/configuration_json_test.cpp
     webhooks/registered_webhooks_test.cpp
   LINK nlohmann_json::nlohmann_json prometheus-cpp::core CLI11::CLI11)

@@ -50,6 +50,9 @@ struct Admission {
   std::string release_skipped;  // Says why a Helm release was not checked as a whole.
 };
 
+// Returns the body of the answer, for a caller that has edited the decision.
+[[nodiscard]] std::string encode(const kube::AdmissionRequest& request, policy::Decision& decision);
+
 // No review asks for more ConfigMaps than this.
 inline constexpr std::size_t max_wanted_config_maps = 8;
 

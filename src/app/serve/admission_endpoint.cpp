@@ -59,7 +59,8 @@ class AdmissionEndpoint::WaitingReview final : public server::Postponed {
 
 AdmissionEndpoint::AdmissionEndpoint(std::size_t worker, policy::Policy policy, Metrics& metrics,
                                      DecisionLog decision_log, kube::JsonLimits json_limits,
-                                     ConfigMapReader* reader, RefusalEvents* events)
+                                     ConfigMapReader* reader, RefusalEvents* events,
+                                     std::shared_ptr<RepeatedWarnings> repeated)
     : worker_(worker),
       policy_(std::move(policy)),
       json_limits_(json_limits),
@@ -69,6 +70,7 @@ AdmissionEndpoint::AdmissionEndpoint(std::size_t worker, policy::Policy policy, 
       decision_log_(std::move(decision_log)),
       reader_(reader),
       events_(events),
+      repeated_(std::move(repeated)),
       nothing_read_yet_{.may_read_config_maps = reader != nullptr} {}
 
 bool AdmissionEndpoint::has_route(std::string_view path) const {
@@ -125,6 +127,9 @@ server::Response AdmissionEndpoint::decide(kube::Phase phase, const server::Requ
   if (admission.http_status == 200) note_decision(phase, admission);
   decision_log_.write(policy_, phase, admission, clock.times());
 
+  if (repeated_ && !admission.release &&
+      repeated_->drop_from(admission.decision.warnings, admission.request, now_in_seconds()))
+    admission.body = admission::encode(admission.request, admission.decision);
   response.status = admission.http_status;
   response.body = std::move(admission.body);
   return response;

@@ -9,6 +9,7 @@
 #include "app/serve/decision_log.hpp"
 #include "app/serve/metrics.hpp"
 #include "app/serve/refusal_events.hpp"
+#include "app/serve/repeated_warnings.hpp"
 #include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/server/application.hpp"
@@ -21,7 +22,8 @@ class AdmissionEndpoint final : public server::Application {
  public:
   AdmissionEndpoint(std::size_t worker, policy::Policy policy, Metrics& metrics,
                     DecisionLog decision_log, kube::JsonLimits json_limits = {},
-                    ConfigMapReader* reader = nullptr, RefusalEvents* events = nullptr);
+                    ConfigMapReader* reader = nullptr, RefusalEvents* events = nullptr,
+                    std::shared_ptr<RepeatedWarnings> repeated = {});
 
   [[nodiscard]] bool has_route(std::string_view path) const override;
   [[nodiscard]] server::Response answer(const server::Request& request) override;
@@ -50,6 +52,7 @@ class AdmissionEndpoint final : public server::Application {
   DecisionLog decision_log_;
   ConfigMapReader* reader_;
   RefusalEvents* events_;
+  std::shared_ptr<RepeatedWarnings> repeated_;  // All workers share this.
   policy::Fetched nothing_read_yet_;
 };
 

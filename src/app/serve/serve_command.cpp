@@ -144,10 +144,11 @@ server::Server::ApplicationFactory endpoint_factory(const policy::Policy& policy
                                                     Log& log, kube::JsonLimits json_limits,
                                                     ConfigMapReader* reader,
                                                     RefusalEvents* events) {
-  return [&policy, &metrics, &log, json_limits, reader, events](std::size_t worker) {
+  const auto repeated = std::make_shared<RepeatedWarnings>();
+  return [&policy, &metrics, &log, json_limits, reader, events, repeated](std::size_t worker) {
     return std::make_unique<AdmissionEndpoint>(
         worker, policy, metrics, DecisionLog(log.new_channel(), log.wants(LogLevel::info)),
-        json_limits, reader, events);
+        json_limits, reader, events, repeated);
   };
 }
 

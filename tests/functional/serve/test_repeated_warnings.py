@@ -52,3 +52,25 @@ def test_errors_that_the_ratchet_tolerates_keep_one_line(owned):
     broken = config_map({"overrides.yaml": "overrides: {a: {typo: 1}, b: {typo: 2}}"}, VERSION)
     owned.store(broken)
     assert codes_in(owned.write(modified(broken, with_labels({"team": "a"})))) == ["overrides/unknown-field"]
+
+
+def scraped(target, release="lake", **metadata):
+    pods = workload(named(f"{release}-{target}"), with_labels({"app.kubernetes.io/instance": release}), with_metadata(**metadata),
+                    with_args(f"-target={target}"), mounting({"conf": "lake-config"}))
+    pods["spec"]["template"].setdefault("metadata", {})["annotations"] = {"prometheus.io/scrape": "true"}
+    return pods
+
+
+def is_warned(cluster, pods, **options):
+    return "manifest/scraped-twice" in codes_in(cluster.write(pods, store=False, **options))
+
+
+def test_only_the_first_workload_of_an_upgrade_gets_a_warning_that_all_share(owned):
+    owned.store(config_map({"tempo.yaml": GCS}, named("lake-config"), VERSION))
+    upgrade = [scraped(target) for target in ("querier", "distributor", "compactor")]
+    assert is_warned(owned, scraped("distributor"), dry_run=True)
+    for _attempt in range(2):
+        assert [is_warned(owned, pods) for pods in upgrade] == [True, False, False]
+    assert is_warned(owned, scraped("distributor", release="pond"))
+    assert is_warned(owned, scraped("distributor", namespace="other"))
+    assert "manifest/scraped-twice" in owned.write(upgrade[1]).annotations["findings"], "the audit log has it for every workload"
