@@ -134,7 +134,7 @@ void add_to_verdict(const policy::Finding& finding, const std::string& config_ma
     // The file is too large only for the webhook, not for Tempo, so treat its ConfigMap as unread.
     if (verdict.unread_config_maps.emplace(config_map, too_costly_reason).second)
       verdict.oversized_config_maps.insert(config_map);
-  } else if (finding.broken_limit) {
+  } else if (finding.broken_limit && !finding.broken_limit->field.empty()) {
     verdict.violations.push_back(
         to_mounted_violation(finding, *finding.broken_limit, config_map, file_role));
   } else {

@@ -64,6 +64,10 @@ Finding hidden_for_secret(const Finding& finding) {
   hidden.what.path = tempo::without_unknown_names(finding.what.path);
   if (const auto& limit = finding.broken_limit) {
     hidden.what.message = "a value breaks a limit of the policy: " + limit->demand;
+    if (finding.what.code == code::tenants_unlimited.code)
+      hidden.what.message += "; Tempo reads the value as unlimited";
+    if (finding.what.code == code::tenants_placeholder.code)
+      hidden.what.message += "; a ${VARIABLE} cannot be checked";
     add_reason(hidden.what, limit->reason);
   }
   if (!finding.what.edits.empty() || !finding.what.no_edits_because.empty())

@@ -115,11 +115,14 @@ std::string reason_for_tenant(const Limit& limit, std::string_view tenant) {
 // retention", the result may read "the retention must be at least 10d".
 BrokenLimit broken_limit(const Limit& limit, std::string_view subject, std::string_view field) {
   std::vector<std::string> demands;
+  if (limit.required || limit.forbidden) demands.emplace_back(limit.required ? "set" : "left out");
   if (limit.min) demands.push_back("at least " + limit.min->text);
   if (limit.max) demands.push_back("at most " + limit.max->text);
   if (!limit.allowed.empty()) demands.push_back(joined(value_spellings(limit.allowed), " or "));
   if (!limit.forbidden_values.empty())
     demands.push_back("none of " + joined(value_spellings(limit.forbidden_values)));
+  if (limit.pattern)
+    demands.push_back("a match for " + in_fitting_quotes(limit.pattern->pattern()));
   if (demands.empty()) demands.emplace_back("within its limit");
   return {.field = std::string(field),
           .demand = std::string(subject) + " must be " + joined(demands, " and "),

@@ -77,3 +77,27 @@ def test_a_first_entry_may_cut_the_retention_in_the_secret(certs, tmp_path):
         assert NOT_KNOWN in codes_in(cluster.write(runtime(slate=RATE, marble=week), dry_run=True))
         cluster.confirm(refused.confirmations)
         assert cluster.write(runtime(slate=RATE, marble=week)).is_allowed
+
+
+QUEUE, LEVEL = "query_frontend.max_outstanding_per_tenant", "server.log_level"
+LIMITS = {
+    "max": ({"path": QUEUE, "max": 3000}, {"query_frontend": {"max_outstanding_per_tenant": 71_717}}, "at most 3000"),
+    "min": ({"path": QUEUE, "min": 90_000}, {"query_frontend": {"max_outstanding_per_tenant": 71_717}}, "at least 90000"),
+    "a default": ({"path": QUEUE, "max": 10}, {}, "at most 10"),
+    "unlimited": ({"path": "query_frontend.search.max_duration", "max": "9h"}, {"query_frontend": {"search": {"max_duration": "0s"}}},
+                  "at most 9h (tempo.yaml:6:19). Tempo reads the value as unlimited"),
+    "allowed": ({"path": LEVEL, "allowed": ["info", "warn"]}, {"server": {"log_level": "debug"}}, "info or warn"),
+    "forbidden values": ({"path": LEVEL, "forbidden": ["error", "debug"]}, {"server": {"log_level": "error"}}, "none of error, debug"),
+    "forbidden": ({"path": "internal_server", "forbidden": True}, {"internal_server": {"http_listen_port": 7171}}, "left out"),
+    "required": ({"path": "storage.trace.s3.region", "required": True}, {}, "set"),
+    "pattern": ({"path": "storage.trace.s3.bucket", "pattern": "traces-.*"}, {}, "a match for 'traces-.*'"),
+}
+
+
+@pytest.mark.parametrize(("limit", "settings", "demand"), LIMITS.values(), ids=LIMITS)
+def test_a_refusal_has_the_bound_and_the_reason_of_a_limit_and_no_value(certs, tmp_path, limit, settings, demand):
+    rules = {"extends": "default", "configs": [{"name": "config", "limits": [limit | {"reason": "ask the tracing team"}]}]}
+    with GuardedCluster(certs, tmp_path, yaml.safe_dump(rules)) as cluster:
+        refusal = cluster.write(secret(**settings)).refusal
+        assert f"{limit['path']} must be {demand}" in refusal and "ask the tracing team" in refusal
+        assert not VALUES.findall(refusal) and not re.search("7171|is (error|debug)", refusal)

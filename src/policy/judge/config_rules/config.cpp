@@ -8,6 +8,7 @@
 #include "policy/judge/config_rules/missing_volume.hpp"
 #include "policy/judge/config_rules/unused_defaults.hpp"
 #include "policy/judge/files/config_map_text.hpp"
+#include "policy/tenants/bound_words.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/quotas.hpp"
@@ -147,9 +148,13 @@ class ConfigJudge {
 
   void check_limits_in(Mode mode, Effort& effort) {
     // Returns whether there is room for more.
-    const auto report = [&](const Diagnostic& what, bool was_there) {
-      findings_.note_in_mode(mode, text_->key, Diagnostic(what),
-                             evidence_of_violation(what, was_there));
+    const auto report = [&](const Diagnostic& what, bool was_there,
+                            std::optional<BrokenLimit> broken = {}) {
+      findings_.add({.mode = mode,
+                     .key = text_->key,
+                     .what = what,
+                     .evidence = evidence_of_violation(what, was_there),
+                     .broken_limit = std::move(broken)});
       return findings_.wants_more(mode);
     };
     for (const auto& limit : config_map_.limits_in(mode)) {
@@ -161,7 +166,8 @@ class ConfigJudge {
       }
       policy::check_limits({limit}, one, effort, [&](Diagnostic what) {
         what.path.erase(0, one.name.size() + 1);
-        return report(what, is_old(what) && applied_before(limit));
+        return report(what, is_old(what) && applied_before(limit),
+                      broken_limit(limit, limit.path, /*field=*/""));
       });
     }
   }
