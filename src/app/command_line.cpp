@@ -42,10 +42,10 @@ constexpr const char* footnote =
 constexpr const char* check_examples =
     "Examples:\n"
     "  tempo-admission check .                             # a repository\n"
-    "  tempo-admission check tempo.yaml --tempo-version 2.10\n"
+    "  tempo-admission check tempo.yaml --tempo-version 3.1\n"
     "  helm template tempo CHART -f values.yaml | tempo-admission check -\n"
     "  tempo-admission check . --base ../main              # what a change breaks or loses\n"
-    "  tempo-admission check . --upgrade 3.0               # what an upgrade breaks\n"
+    "  tempo-admission check . --upgrade 3.1               # what an upgrade breaks\n"
     "  tempo-admission check . --fix --diff                # what --fix would change\n\n";
 
 // A flag that may be repeated, or have commas. Its long name comes last in `flag`.

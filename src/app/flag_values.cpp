@@ -214,7 +214,7 @@ CLI::Option* add_chart(CLI::App& app, helm::ChartVersion& chart) {
     if (!helm::is_in_table(chart.name))
       throw CLI::ValidationError(
           "--chart", "unknown chart '" + chart.name +
-                         "'; write tempo-distributed@2.26.2, tempo@2.2.4 or tempo-tenants");
+                         "'; write tempo-distributed@4.7.0, tempo@3.2.2 or tempo-tenants");
   };
   return add_parsed(app, "--chart", "NAME[@VERSION]", parse,
                     "The chart that Helm values are for, where no file says which");

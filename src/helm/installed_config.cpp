@@ -51,7 +51,7 @@ struct Refusal {
 };
 
 constexpr std::string_view needs_kafka =
-    "needs Kafka: Tempo 3.0 writes spans to it, not to ingesters";
+    "needs Kafka: Tempo 3 writes spans to it, not to ingesters";
 constexpr std::string_view set_kafka = "run a Kafka broker, and set 'ingest.kafka.address'";
 constexpr std::array<Refusal, 3> refusals = {{
     {"tempo-distributed >=3",

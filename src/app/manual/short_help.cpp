@@ -57,7 +57,7 @@ ShortHelpContent short_help_content_for(std::string_view command) {
        {},
        {"policy webhooks --policy policy.yaml --fail-closed",
         "policy webhooks --policy policy.yaml -o helm"}},
-      {"schema", {}, {"schema overrides --tempo-version 2.10", "schema tests"}},
+      {"schema", {}, {"schema overrides --tempo-version 3.1", "schema tests"}},
       {"health", {}, {"health", "health --health-listen 127.0.0.1:9090"}},
   };
   const auto found = std::ranges::find(usages, command, &ShortHelpContent::command);

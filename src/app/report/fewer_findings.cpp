@@ -48,7 +48,7 @@ void merge_tempo_2_field_warnings(CheckResult& result) {
   if (fields.size() > 1)
     merged.message = "this file is for Tempo " + list_of(result.loaded_by) +
                      ": other versions refuse " + first_few(fields, max_merged_names);
-  merged.hint = "name your Tempo with --tempo-version; --upgrade 3.0 lists what Tempo 3 needs";
+  merged.hint = "name your Tempo with --tempo-version; --upgrade 3.1 lists what Tempo 3 needs";
   findings.erase(std::remove_if(first + 1, findings.end(), is_mergeable), findings.end());
 }
 

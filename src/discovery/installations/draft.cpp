@@ -43,8 +43,8 @@ void apply_correction_comment(InstallationDraft& draft, const Correction& commen
   } else {
     installation.gaps.push_back(
         {{file, comment.line},
-         "this comment is not understood; write '# tempo-admission/tempo-version: 2.10', or for "
-         "values '# tempo-admission/chart: tempo-distributed@2.26.2'"});
+         "this comment is not understood; write '# tempo-admission/tempo-version: 3.1', or for "
+         "values '# tempo-admission/chart: tempo-distributed@4.7.0'"});
   }
 }
 
