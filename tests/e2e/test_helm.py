@@ -29,7 +29,7 @@ MORE_METRICS = {
 }
 REPLACED = {charts.OLDEST: {"ingester"}, charts.MIDDLE: {"compactor", "ingester"}, charts.NEWEST: set()}
 CACHES = {"memcached-bloom", "memcached-frontend-search", "memcached-parquet-footer"}
-NOTHING = {charts.OLDEST: {"gateway"}, charts.MIDDLE: CACHES | {"gateway"}, charts.NEWEST: CACHES | {"gateway"}}
+NOTHING = {charts.OLDEST: {"gateway"}, charts.MIDDLE: CACHES | {"gateway"}, charts.NEWEST: CACHES | {"gateway", "memcached-parquet-page"}}
 
 
 def expected(version, everything=False):

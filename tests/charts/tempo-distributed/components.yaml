@@ -12,7 +12,7 @@
 #              select       instead of the component
 # workloads    in           as above
 #              kind, replicas, ports  what the pods listen on; member: part of the memberlist ring
-appVersion: {1.61.3: 2.9.0, 2.26.2: 2.10.7, 3.3.0: 3.0.3}
+appVersion: {1.61.3: 2.9.0, 2.26.2: 2.10.7, 4.7.0: 3.1.2}
 
 ports:
   metrics: [http-metrics, 3200, http-metrics]
@@ -39,8 +39,8 @@ receivers:
   - [distributor-opencensus, 55678, opencensus]
 
 services:
-  - {name: distributor, in: {1.61.3: default, 2.26.2: default, 3.3.0: default}, ports: [metrics, grpc-9095, receivers]}
-  - {name: distributor-discovery, component: distributor, in: {1.61.3: default, 2.26.2: default, 3.3.0: default},
+  - {name: distributor, in: {1.61.3: default, 2.26.2: default, 4.7.0: default}, ports: [metrics, grpc-9095, receivers]}
+  - {name: distributor-discovery, component: distributor, in: {1.61.3: default, 2.26.2: default, 4.7.0: default},
      ports: [metrics, receivers], headless: true, labels: {prometheus.io/service-monitor: "false"}}
   - {name: ingester, in: {1.61.3: replaced, 2.26.2: replaced}, ports: [metrics, grpc]}
   - {name: ingester-zone-a, component: ingester, in: {1.61.3: optional, 2.26.2: optional}, ports: [metrics, grpc],
@@ -51,43 +51,51 @@ services:
      select: {app.kubernetes.io/component: ingester, zone: zone-c}}
   - {name: ingester-discovery, component: ingester, in: {1.61.3: default, 2.26.2: default}, ports: [metrics, grpc],
      headless: true, labels: {prometheus.io/service-monitor: "false"}}
-  - {name: querier, in: {1.61.3: default, 2.26.2: default, 3.3.0: default}, ports: [metrics, grpc-9095]}
-  - {name: query-frontend, in: {1.61.3: default, 2.26.2: default, 3.3.0: default}, ports: [metrics, grpc]}
+  - {name: querier, in: {1.61.3: default, 2.26.2: default, 4.7.0: default}, ports: [metrics, grpc-9095]}
+  - {name: query-frontend, in: {1.61.3: default, 2.26.2: default, 4.7.0: default}, ports: [metrics, grpc]}
   - {name: query-frontend-discovery, component: query-frontend, ports: [http, grpc, grpclb],
-     in: {1.61.3: default, 2.26.2: default, 3.3.0: default}, headless: true, notReady: true}
-  - {name: gossip-ring, in: {1.61.3: default, 2.26.2: default, 3.3.0: default}, ports: [gossip], annotations: null,
+     in: {1.61.3: default, 2.26.2: default, 4.7.0: default}, headless: true, notReady: true}
+  - {name: gossip-ring, in: {1.61.3: default, 2.26.2: default, 4.7.0: default}, ports: [gossip], annotations: null,
      headless: true, notReady: true, select: {app.kubernetes.io/part-of: memberlist}}
   - {name: compactor, in: {1.61.3: default, 2.26.2: replaced}, ports: [metrics]}
   - {name: memcached, in: {1.61.3: default}, ports: [memcached, exporter]}
-  - {name: memcached, in: {2.26.2: default, 3.3.0: default}, ports: [memcached, exporter], headless: true}
-  - {name: memcached-bloom, in: {2.26.2: optional, 3.3.0: optional}, ports: [memcached, exporter], headless: true}
-  - {name: memcached-parquet-footer, in: {2.26.2: optional, 3.3.0: optional}, ports: [memcached, exporter], headless: true}
-  - {name: memcached-frontend-search, in: {2.26.2: optional, 3.3.0: optional}, ports: [memcached, exporter], headless: true}
-  - {name: metrics-generator, in: {1.61.3: optional, 2.26.2: optional, 3.3.0: optional},
+  - {name: memcached, in: {2.26.2: default, 4.7.0: default}, ports: [memcached, exporter], headless: true}
+  - {name: memcached-bloom, in: {2.26.2: optional, 4.7.0: optional}, ports: [memcached, exporter], headless: true}
+  - {name: memcached-parquet-footer, in: {2.26.2: optional, 4.7.0: optional}, ports: [memcached, exporter], headless: true}
+  - {name: memcached-parquet-page, in: {4.7.0: optional}, ports: [memcached, exporter], headless: true}
+  - {name: memcached-frontend-search, in: {2.26.2: optional, 4.7.0: optional}, ports: [memcached, exporter], headless: true}
+  - {name: metrics-generator, in: {1.61.3: optional, 2.26.2: optional, 4.7.0: optional},
      ports: [generator-grpc, generator-metrics], labels: {app.kubernetes.io/part-of: memberlist}}
   - {name: metrics-generator-discovery, component: metrics-generator, ports: [generator-grpc, generator-metrics],
-     in: {1.61.3: optional, 2.26.2: optional, 3.3.0: optional}, headless: true,
+     in: {1.61.3: optional, 2.26.2: optional, 4.7.0: optional}, headless: true,
      labels: {app.kubernetes.io/part-of: memberlist, prometheus.io/service-monitor: "false"}}
-  - {name: gateway, in: {1.61.3: optional, 2.26.2: optional, 3.3.0: optional}, ports: [web]}
-  - {name: backend-scheduler, in: {2.26.2: optional, 3.3.0: default}, ports: [metrics, grpc], headless: true}
-  - {name: backend-worker, in: {2.26.2: optional, 3.3.0: default}, ports: [metrics], headless: true}
-  - {name: block-builder, in: {2.26.2: optional, 3.3.0: default}, ports: [metrics], headless: true}
-  - {name: live-store, in: {2.26.2: optional, 3.3.0: default}, ports: [metrics], headless: true}
+  - {name: gateway, in: {1.61.3: optional, 2.26.2: optional, 4.7.0: optional}, ports: [web]}
+  - {name: backend-scheduler, in: {2.26.2: optional, 4.7.0: default}, ports: [metrics, grpc-9095], headless: true}
+  - {name: backend-worker, in: {2.26.2: optional, 4.7.0: default}, ports: [metrics], headless: true}
+  - {name: block-builder, in: {2.26.2: optional, 4.7.0: default}, ports: [metrics], headless: true}
+  - {name: live-store, in: {2.26.2: optional, 4.7.0: default}, ports: [metrics], headless: true}
   - {name: admin-api, in: {1.61.3: optional, 2.26.2: optional}, ports: [metrics, grpc], annotations: {},
      labels: {app.kubernetes.io/part-of: memberlist}}
   - {name: enterprise-gateway, in: {1.61.3: optional, 2.26.2: optional}, ports: [metrics], annotations: {}}
   - {name: enterprise-federation-frontend, in: {1.61.3: optional, 2.26.2: optional}, ports: [metrics]}
 
 workloads:
-  - {name: distributor, in: {1.61.3: default, 2.26.2: default, 3.3.0: default}, kind: Deployment, member: true,
+  - {name: distributor, in: {1.61.3: default, 2.26.2: default, 4.7.0: default}, kind: Deployment, member: true,
      ports: {http-metrics: 3200, http-memberlist: 7946}}
   - {name: ingester, in: {1.61.3: default, 2.26.2: default}, kind: StatefulSet, replicas: 3, member: true,
      ports: {http-metrics: 3200, grpc: 9095, http-memberlist: 7946}}
-  - {name: querier, in: {1.61.3: default, 2.26.2: default, 3.3.0: default}, kind: Deployment, member: true,
+  - {name: querier, in: {1.61.3: default, 2.26.2: default, 4.7.0: default}, kind: Deployment, member: true,
      ports: {http-metrics: 3200, http-memberlist: 7946}}
   - {name: query-frontend, in: {1.61.3: default}, kind: Deployment, ports: {http-metrics: 3200, grpc: 9095}}
-  - {name: query-frontend, in: {2.26.2: default, 3.3.0: default}, kind: Deployment, member: true,
+  - {name: query-frontend, in: {2.26.2: default, 4.7.0: default}, kind: Deployment, member: true,
      ports: {http-metrics: 3200, grpc: 9095, http-memberlist: 7946}}
   - {name: compactor, in: {1.61.3: default, 2.26.2: replaced}, kind: Deployment, member: true,
      ports: {http-metrics: 3200, http-memberlist: 7946}}
-  - {name: memcached, in: {1.61.3: default, 2.26.2: default, 3.3.0: default}, kind: StatefulSet, ports: {client: 11211}}
+  - {name: backend-scheduler, in: {4.7.0: default}, kind: StatefulSet, member: true,
+     ports: {http-metrics: 3200, grpc: 9095, http-memberlist: 7946}}
+  - {name: backend-worker, in: {4.7.0: default}, kind: StatefulSet, member: true, ports: {http-metrics: 3200, http-memberlist: 7946}}
+  - {name: block-builder, in: {4.7.0: default}, kind: StatefulSet, replicas: 3, member: true,
+     ports: {http-metrics: 3200, http-memberlist: 7946}}
+  - {name: live-store, in: {4.7.0: default}, kind: StatefulSet, replicas: 3, member: true,
+     ports: {http-metrics: 3200, http-memberlist: 7946}}
+  - {name: memcached, in: {1.61.3: default, 2.26.2: default, 4.7.0: default}, kind: StatefulSet, ports: {client: 11211}}

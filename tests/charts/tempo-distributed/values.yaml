@@ -1,2 +1,2 @@
-chart: 3.3.0 # 1.61.3, 2.26.2 or 3.3.0
+chart: 4.7.0 # 1.61.3, 2.26.2 or 4.7.0
 everything: false # each optional and enterprise component, each receiver, tenants

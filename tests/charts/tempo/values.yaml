@@ -1,1 +1,1 @@
-everything: false # the headless Service of newer charts, tenants
+everything: false # multitenancy and a tenant

@@ -6,7 +6,7 @@ from harness.tools import REPOSITORY
 
 FOLDER = REPOSITORY / "tests" / "charts"
 DISTRIBUTED, SINGLE = FOLDER / "tempo-distributed", FOLDER / "tempo"
-OLDEST, MIDDLE, NEWEST = VERSIONS = ("1.61.3", "2.26.2", "3.3.0")
+OLDEST, MIDDLE, NEWEST = VERSIONS = ("1.61.3", "2.26.2", "4.7.0")
 
 
 def arguments(version=None, everything=False):

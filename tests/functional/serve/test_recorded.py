@@ -38,8 +38,8 @@ def test_charts_have_the_services_of_the_published_ones():
     assert counts == {
         "tempo-distributed-1.61.3": 10, "tempo-distributed-1.61.3-everything": 18,
         "tempo-distributed-2.26.2": 10, "tempo-distributed-2.26.2-everything": 24,
-        "tempo-distributed-3.3.0": 11, "tempo-distributed-3.3.0-everything": 17,
-        "tempo": 1, "tempo-everything": 2,
+        "tempo-distributed-4.7.0": 11, "tempo-distributed-4.7.0-everything": 18,
+        "tempo": 2, "tempo-everything": 2,
     }
 
 

@@ -29,7 +29,7 @@ spec:
     {{- range $name := $row.ports }}
     {{- $ports := ternary (ternary $table.receivers list $.Values.everything) (list (index $table.ports $name)) (eq $name "receivers") }}
     {{- range $port := $ports }}
-    {{- if not (and (eq (first $port) "distributor-opencensus") (eq $.Values.chart "3.3.0")) }}
+    {{- if not (and (eq (first $port) "distributor-opencensus") (eq $.Values.chart "4.7.0")) }}
     - name: {{ index $port 0 }}
       port: {{ index $port 1 }}
       targetPort: {{ index $port 2 }}

@@ -11,6 +11,18 @@ helm.sh/chart: tempo-{{ .Chart.Version }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
+{{- define "ports" }}
+    - {name: tempo-jaeger-thrift-compact, port: 6831, targetPort: 6831, protocol: UDP}
+    - {name: tempo-jaeger-thrift-binary, port: 6832, targetPort: 6832, protocol: UDP}
+    - {name: tempo-prom-metrics, port: 3200, targetPort: 3200}
+    - {name: tempo-jaeger-thrift-http, port: 14268, targetPort: 14268}
+    - {name: grpc-tempo-jaeger, port: 14250, targetPort: 14250}
+    - {name: tempo-zipkin, port: 9411, targetPort: 9411}
+    - {name: tempo-otlp-legacy, port: 55680, targetPort: 55680}
+    - {name: tempo-otlp-http-legacy, port: 55681, targetPort: 55681}
+    - {name: grpc-tempo-otlp, port: 4317, targetPort: 4317}
+    - {name: tempo-otlp-http, port: 4318, targetPort: 4318}
+{{- end }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -19,18 +31,7 @@ metadata:
   labels: {{- include "labels" . | nindent 4 }}
 spec:
   selector: {{- include "selector" . | nindent 4 }}
-  ports:
-    - {name: tempo-jaeger-thrift-compact, port: 6831, targetPort: 6831, protocol: UDP}
-    - {name: tempo-jaeger-thrift-binary, port: 6832, targetPort: 6832, protocol: UDP}
-    - {name: tempo-prom-metrics, port: 3200, targetPort: 3200}
-    - {name: tempo-jaeger-thrift-http, port: 14268, targetPort: 14268}
-    - {name: grpc-tempo-jaeger, port: 14250, targetPort: 14250}
-    - {name: tempo-zipkin, port: 9411, targetPort: 9411}
-    - {name: tempo-otlp-legacy, port: 55680, targetPort: 55680}
-    - {name: tempo-otlp-http-legacy, port: 55681, targetPort: 4318}
-    - {name: grpc-tempo-otlp, port: 4317, targetPort: 4317}
-    - {name: tempo-otlp-http, port: 4318, targetPort: 4318}
-{{- if .Values.everything }}
+  ports: {{- include "ports" . }}
 ---
 apiVersion: v1
 kind: Service
@@ -42,10 +43,9 @@ metadata:
     prometheus.io/service-monitor: "false"
 spec:
   clusterIP: None
+  publishNotReadyAddresses: true
   selector: {{- include "selector" . | nindent 4 }}
-  ports:
-    - {name: tempo-prom-metrics, port: 3200, targetPort: 3200}
-{{- end }}
+  ports: {{- include "ports" . }}
 ---
 apiVersion: v1
 kind: ConfigMap
