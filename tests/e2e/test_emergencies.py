@@ -43,7 +43,7 @@ def reader(cluster, installation):
 
 
 def retention(days):
-    return {"compactor": {"config": {"compaction": {"block_retention": f"{days * 24}h"}}}}
+    return {"backendScheduler": {"config": {"provider": {"compaction": {"compaction": {"block_retention": f"{days * 24}h"}}}}}}
 
 
 class Tempo:
@@ -51,7 +51,7 @@ class Tempo:
 
     def __init__(self, cluster, reader):
         self.cluster, self.reader, self.namespace = cluster, reader, cluster.create_namespace("on-call")
-        self.values = {"multitenancyEnabled": True}
+        self.values = {"multitenancyEnabled": True, "ingest": {"kafka": {"address": "kafka:9092"}}}
         self.deploy(retention(30))
 
     def edit(self, values):
@@ -63,12 +63,12 @@ class Tempo:
         self.reader.type(f"helm upgrade --install my-tempo {STAND_IN} --namespace {self.namespace} --values values.yaml")
 
     def generation(self):
-        return self.cluster.api.get("Deployment", self.namespace, "my-tempo-compactor").body["metadata"]["generation"]
+        return self.cluster.api.get("StatefulSet", self.namespace, "my-tempo-backend-worker").body["metadata"]["generation"]
 
     def limit(self, tenant, field):
         """The stored value. The real chart, as the program has recorded it, must make the same of values.yaml."""
         found = set()
-        for source in (f"--cluster --namespace {self.namespace}", "--values values.yaml --chart tempo-distributed@2.26.2"):
+        for source in (f"--cluster --namespace {self.namespace}", "--values values.yaml --chart tempo-distributed@4.7.0"):
             release, = json.loads(self.reader.type(f"tempo-admission tenants {source} --format json 2>/dev/null"))["installations"]
             found.add(next(one for one in release["tenants"] if one["name"] == tenant)["fields"][field]["value"])
         assert len(found) == 1, found
@@ -123,10 +123,10 @@ def test_every_section_is_typed_in_here(request):
     assert set(PAGE) == set(re.findall(r'Engineer\(tempo, "(.*?)"\)', request.path.read_text()))
 
 
-def test_a_confirmed_cut_restarts_the_compactor_once(tempo):
+def test_a_confirmed_cut_restarts_the_backend_worker_once(tempo):
     engineer = Engineer(tempo, "The disk is full")
     look, upgrade = engineer.commands
-    assert re.search(r"(?s) 30d .*tempo-distributed-2\.26\.2", engineer.type(look))
+    assert re.search(r"(?s) 30d .*tempo-distributed-4\.7\.0", engineer.type(look))
     tempo.edit(engineer.values)
     engineer.confirm(engineer.type(upgrade, exit_code=1))
     assert tempo.generation() == 1

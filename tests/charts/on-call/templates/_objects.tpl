@@ -6,7 +6,6 @@
     app.kubernetes.io/managed-by: Helm
 {{- end }}
 
-{{/* The checksum is of this text, so its layout is that of rendered_config() in tests/support/sequences/releases.py. */}}
 {{- define "config" }}
 apiVersion: v1
 kind: ConfigMap
@@ -17,10 +16,11 @@ metadata:
 data:
   tempo-query.yaml: |
     backend: tempo
-    {{ "" }}
   tempo.yaml: |
     multitenancy_enabled: true
     storage: {trace: {backend: gcs, gcs: {bucket_name: spans}}}
-    compactor: {{ toJson .Values.compactor.config }}
+    backend_worker:
+      backend_scheduler_addr: scheduler:9095
+      compaction: {{ toJson .Values.backendScheduler.config.provider.compaction.compaction }}
     overrides: {{ toJson .Values.overrides }}
 {{ end }}

@@ -10,21 +10,22 @@ data:
 {{- include "config" . }}
 ---
 apiVersion: apps/v1
-kind: Deployment
+kind: StatefulSet
 metadata:
-  name: {{ .Release.Name }}-compactor
+  name: {{ .Release.Name }}-backend-worker
   labels: {{- include "labels" . }}
 spec:
-  selector: {matchLabels: {target: compactor}}
+  serviceName: backend-worker
+  selector: {matchLabels: {target: backend-worker}}
   template:
     metadata:
-      labels: {target: compactor}
-      annotations: {checksum/config: {{ include "config" . | sha256sum | quote }}}
+      labels: {target: backend-worker}
+      annotations: {checksum/config: {{ (include "config" . | fromYaml).data | toYaml | sha256sum | quote }}}
     spec:
       containers:
       - name: tempo
         image: grafana/tempo:{{ .Chart.AppVersion }}
-        args: [-target=compactor, -config.file=/conf/tempo.yaml]
+        args: [-target=backend-worker, -config.file=/conf/tempo.yaml]
         volumeMounts: [{name: config, mountPath: /conf}, {name: tenants, mountPath: /runtime-config}]
       volumes:
       - {name: config, configMap: {name: {{ .Release.Name }}-config}}
