@@ -7,6 +7,7 @@ import re
 
 import pytest
 import yaml
+from harness import charts
 from harness.documented import Reader, sections
 from harness.gateway import VALUES, Gateway, with_snippets
 from harness.provisioning import CHART, NAME, Run, Tenants, declaration, running_jobs
@@ -317,6 +318,10 @@ def test_the_walk_through_prints_what_it_shows(cluster, folder):
         gateway.stop()
     assert VALUES.items() <= yaml.safe_load(reader.type("helm get values tempo --namespace tracing --output yaml")).items()
     assert NAME in reader.type("kubectl get networkpolicy --namespace tracing")
+    version = re.search(r"tempo-distributed --version (\S+)", text)[1]
+    checked = reader.type("helm get values tempo --namespace tracing --output yaml > tempo-values.yaml\n"
+                          f"tempo-admission check --values tempo-values.yaml --chart tempo-distributed@{version}")
+    assert version == charts.NEWEST and "Tempo 3.1 (chart) loads it" in checked, checked
 
 
 def test_the_webhook_judges_the_charts_config_map(install, tenants):
