@@ -1,4 +1,7 @@
 multitenancyEnabled: true
+ingest:
+  kafka:
+    address: kafka.kafka.svc:9092
 traces:
   otlp:
     grpc:
@@ -10,10 +13,12 @@ storage:
       bucket: traces
       endpoint: s3.eu-west-1.amazonaws.com
 # Tenants without a retention of their own keep traces for 90 days.
-compactor:
+backendScheduler:
   config:
-    compaction:
-      block_retention: 2160h
+    provider:
+      compaction:
+        compaction:
+          block_retention: 2160h
 per_tenant_overrides:
   shop:
     ingestion:

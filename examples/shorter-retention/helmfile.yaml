@@ -5,5 +5,5 @@ releases:
   - name: tempo
     namespace: tracing
     chart: grafana-community/tempo-distributed
-    version: 2.26.2
+    version: 4.7.0
     values: [values.yaml]

@@ -110,13 +110,13 @@ def reports():
 
 
 def comparisons(folder):
-    """A shorter retention and an ignored key, as `tenants` and `check` report it."""
-    changed = shutil.copytree(ROOT / "examples/fixed", folder / "changed")
+    """A shorter retention and an ignored key, as `tenants` and `check` report it. Tempo 2 has fields that 3 lacks."""
+    changed = shutil.copytree(ROOT / "examples/tempo-2", folder / "changed")
     values = changed / "values.yaml"
     values.write_text(re.sub(r"block_retention: \S+", "block_retention: 24h", values.read_text()) + "colour: red\n")
     yield from json_fields("json tenants ", json.loads(printed("tenants", "--format=json", changed)))
     for command in ("tenants", "check"):
-        done = run(command, "--format=json", "--base", ROOT / "examples/fixed", ".", cwd=changed)
+        done = run(command, "--format=json", "--base", ROOT / "examples/tempo-2", ".", cwd=changed)
         yield from json_fields(f"json {command} --base ", json.loads(done.stdout))
 
 

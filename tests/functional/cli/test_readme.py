@@ -37,14 +37,14 @@ def test_the_service_gets_the_marked_lines(tmp_path):
 
 
 def test_the_policy_gives_the_refusal_beside_it(tmp_path):
-    assert answer(tmp_path, overrides(TENANTS))["status"]["message"] == block("text").rstrip()
+    assert answer(tmp_path, overrides(TENANTS, version="3.1.2"))["status"]["message"] == block("text").rstrip()
 
 
 def test_the_policy_admits_the_defaults_of_tempo_3_and_a_lower_cap_does_not(tmp_path):
-    stock = overrides("") | {"data": {"tempo.yaml": "storage: {trace: {backend: local, local: {path: /var/tempo}}}"}}
+    stock = overrides("", version="3.1.2") | {"data": {"tempo.yaml": "storage: {trace: {backend: local, local: {path: /var/tempo}}}"}}
     assert answer(tmp_path, stock)["allowed"]
     refusal = answer(tmp_path, stock, cap="20MB")["status"]["message"]
-    assert "Tempo 3.0" in refusal and "configmap/defaults-above-limit" in refusal
+    assert "Tempo 3.1" in refusal and "configmap/defaults-above-limit" in refusal
     stock["data"]["tempo.yaml"] += "\noverrides: {defaults: {ingestion: {rate_limit_bytes: 20000000}}}"
     assert answer(tmp_path, stock, cap="20MB")["allowed"]
 

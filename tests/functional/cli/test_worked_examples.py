@@ -2,12 +2,13 @@
 
 import json
 import re
+import shlex
 import shutil
 
 import pytest
 from repositories import write
 from support.program import ROOT
-from typed_pages import Terminal
+from typed_pages import Edit, Terminal, steps
 
 CHECK_PAGE = (ROOT / "docs/check.md").read_text(encoding="utf-8")
 
@@ -58,13 +59,13 @@ overrides:
 """
 WITH_SETTINGS = """\
 using the settings of .tempo-admission.yaml
-Tempo 2.10.7 at fixed/helmfile.yaml:5 (helmfile, chart tempo-distributed 2.26.2): no findings
+Tempo 3.1.2 at fixed/helmfile.yaml:5 (helmfile, chart tempo-distributed 4.7.0): no findings
 
-skipped: 1 hidden, 4 excluded, 1 with another extension, 1 without Tempo's settings
+skipped: 1 hidden, 6 excluded, 1 with another extension, 1 without Tempo's settings
 1 Tempo installation: 0 errors, 0 warnings
 """
 PLAN = """\
-From Tempo 2.10 to 3.0
+From Tempo 2.10 to 3.1
 
 Lost traces:
 
@@ -78,17 +79,17 @@ tempo.yaml (values.yaml:1)
 
 Breaks:
 
-- values.yaml:1:1: the chart tempo-distributed-3.7.2 needs Kafka: Tempo 3.0 writes spans to it, not to ingesters; run a Kafka \
+- values.yaml:1:1: the chart tempo-distributed-4.7.0 needs Kafka: Tempo 3.0 writes spans to it, not to ingesters; run a Kafka \
 broker, and set 'ingest.kafka.address'
 
 Changes:
 
-- values.yaml:13:1: the chart tempo-distributed-3.7.2 does not read 'compactor'; only chart versions before 3.0.0 read it
-- values.yaml:16:7: the chart tempo-distributed-3.7.2 does not read 'compactor.config.compaction.block_retention': the \
+- values.yaml:13:1: the chart tempo-distributed-4.7.0 does not read 'compactor'; only chart versions before 3.0.0 read it
+- values.yaml:16:7: the chart tempo-distributed-4.7.0 does not read 'compactor.config.compaction.block_retention': the \
 retention is lost, and traces are deleted after 48h; move it to \
 'backendScheduler.config.provider.compaction.compaction.block_retention'
 
-1 error for Tempo 3.0, 6 changes, 1 way to lose traces.
+1 error for Tempo 3.1, 11 changes, 1 way to lose traces.
 """
 
 
@@ -118,7 +119,7 @@ def shown_file(name):
 def test_the_settings_file_selects_the_policy_and_skips_directories(shell, work):
     shutil.copytree(ROOT / "examples", work, dirs_exist_ok=True)
     write(work, {"platform/policy.yaml": "policy: {retention: [{max: 90d}]}\n",
-                 ".tempo-admission.yaml": "policy: platform/policy.yaml\nexclude: [./typo, ./shorter-retention]\n"
+                 ".tempo-admission.yaml": "policy: platform/policy.yaml\nexclude: [./typo, ./shorter-retention, ./tempo-2]\n"
                                           "fail-on: [warning, loss]\n"})
     assert shell("tempo-admission check .", work) == (0, WITH_SETTINGS)
 
@@ -159,17 +160,26 @@ def test_other_programs_files_pass_but_a_directory_without_files_to_read_does_no
 
 def test_legacy_overrides_are_converted(shell, work):
     write(work, {"overrides.yaml": LEGACY})
-    assert shell("tempo-admission check --fix --quiet --tempo-version 3.0 overrides.yaml\ncat overrides.yaml", work) == (0, SCOPED)
+    assert shell("tempo-admission check --fix --quiet --tempo-version 3.1 overrides.yaml\ncat overrides.yaml", work) == (0, SCOPED)
 
 
 def test_the_json_of_tenants_has_each_rate_in_bytes(shell):
-    exit_code, printed = shell("tempo-admission tenants --values examples/fixed/values.yaml --chart tempo-distributed@2.26.2 --format json",
+    exit_code, printed = shell("tempo-admission tenants --values examples/fixed/values.yaml --chart tempo-distributed@4.7.0 --format json",
                                ROOT)
     [installation] = json.loads(printed)["installations"]
     rates = {tenant["name"]: tenant["fields"]["ingestion.rate_limit_bytes"]["value"] for tenant in installation["tenants"]}
-    assert (exit_code, rates) == (0, {"billing": 5000000, "shop": 30000000, "*": 15000000})
+    assert (exit_code, rates) == (0, {"billing": 5000000, "shop": 30000000, "*": 30000000})
+
+
+def test_the_upgrade_of_the_page_ends_with_the_files_of_todays_example(shell, work):
+    shutil.copytree(ROOT / "examples/tempo-2", work, dirs_exist_ok=True)
+    for edit in steps((ROOT / "docs/upgrading-tempo.md").read_text(encoding="utf-8")):
+        if isinstance(edit, Edit):
+            edit.apply(work)
+    assert shell("tempo-admission check . --fix --quiet", work)[0] == 0
+    assert shell(f"diff -r . {shlex.quote(str(ROOT / 'examples/fixed'))}", work) == (0, "")
 
 
 def test_the_plan_for_tempo_3_has_the_lost_retention_and_the_missing_broker(shell, work):
-    shutil.copytree(ROOT / "examples/fixed", work, dirs_exist_ok=True)
-    assert shell("tempo-admission check . --upgrade 3.0 | grep -v 'by default in Tempo 3.0'", work) == (1, PLAN)
+    shutil.copytree(ROOT / "examples/tempo-2", work, dirs_exist_ok=True)
+    assert shell("tempo-admission check . --upgrade 3.1 | grep -v 'by default in Tempo 3.1'", work) == (1, PLAN)

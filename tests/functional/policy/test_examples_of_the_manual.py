@@ -307,7 +307,8 @@ def test_a_pull_request_with_a_large_change_is_told_the_first_step(tmp_path, rep
     assert code == 1 and "[tenants/change-too-large]" in printed and "change it in several steps, first to 7500000" in printed
 
 
-def test_a_private_image_is_checked_for_the_version_of_the_policy(tmp_path, repository):
+def test_a_private_image_is_checked_for_the_version_of_the_policy(tmp_path):
+    repository = shutil.copytree(ROOT / "examples/tempo-2", tmp_path / "repository")
     append(repository / "values.yaml", "tempo: {image: {registry: registry.example, repository: tempo, tag: prod-17}}\n")
     code, printed = check(repository, "--policy", values_file(tmp_path, "policy.md: Set the version of a private image"))
     assert code == 0 and "judged as 2.9.1: no findings" in printed

@@ -1,0 +1,9 @@
+repositories:
+  - name: grafana-community
+    url: https://grafana-community.github.io/helm-charts
+releases:
+  - name: tempo
+    namespace: tracing
+    chart: grafana-community/tempo-distributed
+    version: 2.26.2
+    values: [values.yaml]
