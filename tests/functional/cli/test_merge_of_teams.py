@@ -14,6 +14,7 @@ from support.writes import tenants
 
 BLOCKS = re.findall(r"```sh\n(.*?)```", (ROOT / "docs/recipes/a-configmap-for-each-team.md").read_text(), re.DOTALL)
 MERGE = next(block for block in BLOCKS if "merged.json" in block)
+VERSION = "3.1"  # of Tempo, on the page
 # Each spelling has the value that Tempo reads, or None if the team's write must be refused.
 NUMBERS = {"7000000": 7_000_000, "7_000_000": 7_000_000, "0x100": 256, "0700": 448, "09000000": 9_000_000, "7e6": 7_000_000,
            "&n 12": 12, "${BURST}": None, "0": None, "9223372036854775807": None}
@@ -41,9 +42,9 @@ def of_team(namespace, files):
     return config_map(files, in_namespace(namespace), with_metadata(labels={"example.com/tempo-tenant": "true"}))
 
 
-def merge(folder, *config_maps):
+def merge(folder, *config_maps, version=VERSION):
     (folder / "web.yaml").write_text(yaml.safe_dump({"items": list(config_maps)}))
-    return typed(MERGE, folder)
+    return typed(MERGE.replace(VERSION, version), folder)
 
 
 def merged_values(folder):
@@ -52,18 +53,22 @@ def merged_values(folder):
                    entry.get("metrics_generator", {}).get("processors", [])] for name, entry in entries.items()}
 
 
-def test_every_admitted_file_keeps_its_values(folder):
+@pytest.mark.parametrize("version", ["2.10", VERSION])
+def test_every_admitted_file_keeps_its_values(folder, version):
+    assert typed(BLOCKS[0].replace(VERSION, version), folder).returncode == 0
     draw, admitted, expected = random.Random(1), [], {"shop": [15_000_000, 20_000_000, []]}
     for number in range(int(os.environ.get("POLICIES", "40"))):
         team = f"team-{number}"
         spellings, values = zip(*(draw.choice(list(table.items())) for table in (NUMBERS, NUMBERS, PROCESSORS)), strict=True)
-        written = of_team(team, {"overrides.yaml": f"overrides:\n  {team}: {draw.choice(FORMS).format(*spellings)}{draw.choice(ENDINGS)}"})
+        form = draw.choice(FORMS)
+        written = of_team(team, {"overrides.yaml": f"overrides:\n  {team}: {form.format(*spellings)}{draw.choice(ENDINGS)}"})
         is_admitted = check_json("--policy", folder / "values.yaml", "--fail-on=error", "-", stdin=json.dumps(written))[0] == 0
-        assert is_admitted == (None not in values), written
+        is_legacy_for_tempo_3 = "ingestion_rate" in form and version == VERSION
+        assert is_admitted == (None not in values and not is_legacy_for_tempo_3), written
         if is_admitted:
             admitted.append(written)
             expected[team] = list(values)
-    done = merge(folder, *admitted)
+    done = merge(folder, *admitted, version=version)
     assert done.returncode == 0 and "loads it" in done.stdout, done.stderr
     assert merged_values(folder) == expected and len(admitted) > 8
 
