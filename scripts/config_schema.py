@@ -5,12 +5,14 @@
 
 FIELDS and TENANT are JSON objects, compressed with `gzip -9n`, with an entry for the newest patch of each minor ("2.9").
 
-An entry of FIELDS lists each field with a YAML name in app.Config, after RegisterFlagsAndApplyDefaults:
+An entry of FIELDS lists each exported field of app.Config whose YAML name is not "-", after RegisterFlagsAndApplyDefaults:
     path        the YAML names from the top, joined by dots; "[]" follows a list of structs and "{}" such a map;
+                a field without a tag has its Go name in lower case;
                 "<inline map>" is the name of an inline map, and an inlined struct adds no name
     type        Go's name of the type (%T)
-    kind        "block" for a struct with fields of its own, "inline-map", or else Go's kind; of a pointer, its target's
-    default     as YAML marshals it, without the last line break; a block or an inline map has none
+    kind        "block" for a struct with exported fields, even if it decodes itself (except relabel.Regexp);
+                "inline-map"; or else Go's kind; of a pointer, its target's
+    default     as go-yaml v2 marshals it, without the last line break, or "?" if that fails; a block or an inline map has none
     own_reader  true if the type, or a pointer to it, has UnmarshalYAML or UnmarshalText
 
 An entry of TENANT has "scoped" and "legacy", the fields of overrides.Overrides and overrides.LegacyOverrides. They have
@@ -20,7 +22,7 @@ PATCHES says for each patch that changed tempo.yaml ("2.9.3") which paths "came"
 
 scripts/record.py stores a version's entries and runs this script.
 
-A new named list or map goes into NAMED, a renamed type of a tenant's field into READ_AS, a new kind into SIMPLE and GoKind.
+A new named list or map goes into NAMED, a renamed type into RENAMED (of a tenant's field: READ_AS), a new kind into SIMPLE and GoKind.
 The format is checked: what this script does not know stops it with a message.
 """
 
@@ -29,6 +31,7 @@ import json
 import re
 import sys
 from pathlib import Path
+from typing import Any
 
 # Named types that are lists or maps, as Go declares them. A new one is added here.
 NAMED = {
@@ -69,8 +72,10 @@ READ_AS = {
     "listtomap.ListToMap": "[]string",
     "overrides.HistogramMethod": "string",
 }
-# A name that later versions gave to another type: what a field of that name and kind is called since.
+# Types that the program knows under another name, by the name and kind that reflection finds.
 RENAMED = {("config.Header", "map"): "config.ProxyHeader"}
+# GoType::is_secret knows these. A secret under another name would be treated as an ordinary string.
+SECRETS = ("config.Secret", "flagext.Secret")
 LEGACY_BLOCK = "overrides.<legacy>"
 SHARED = ("enable_legacy_overrides", "per_tenant_override_config", "per_tenant_override_period", "user_configurable_overrides")
 
@@ -126,8 +131,10 @@ def check(row, version):
     for column in ("path", "type", "kind"):
         if not isinstance(row.get(column), str):
             fail(f"{version}: {row}: no {column}")
+    name = row["type"].lstrip("*")
+    if name.endswith(".Secret") and not name.endswith(SECRETS):
+        fail(f"{version}: {row['path']}: say in RENAMED whether {name} is read as {' or '.join(SECRETS)}")
     if row["kind"] in ("slice", "map") and not row.get("own_reader"):
-        name = row["type"].lstrip("*")
         if not name.startswith(("[]", "map[")) and name not in NAMED:
             fail(f"{version}: {row['path']}: say in NAMED what {name} is")
 
@@ -274,14 +281,20 @@ def fields_in_sections(node):
         yield from [child] if "type" in child else fields_in_sections(child)
 
 
+def twins_of(name: str, scoped: dict[str, Any]) -> list[dict[str, Any]]:
+    """The scoped fields that a flat name can mean: it is a field's name or whole path, or else the end of its path."""
+    paths = [(field["path"].replace(".", "_"), field) for field in fields_in_sections(scoped)]
+    return ([field for path, field in paths if name in (field["name"], path)]
+            or [field for path, field in paths if path.endswith("_" + name)])
+
+
 def in_both_formats(tenant):
     """The keys of a tenant: the scoped ones, then the flat ones, each with the scoped path that it sets."""
     scoped = tenant_tree(tenant, "scoped")
     keys = {child["name"]: {**child, "format": "scoped"} for child in scoped["children"]}
     for flat in tenant_tree(tenant, "legacy")["children"]:
         name = flat["name"]
-        twins = [keys[name]] if name in keys else [
-            field for field in fields_in_sections(scoped) if name in (field["name"], field["path"].replace(".", "_"))]
+        twins = [keys[name]] if name in keys else twins_of(name, scoped)
         if [shape_of(twin) for twin in twins] != [shape_of(flat)]:
             fail(f"the flat field {name} must have exactly one scoped field with its name, type and versions")
         keys[name] = {**twins[0], "name": name, "format": "both" if name in keys else "flat"}

@@ -13,12 +13,12 @@ DATA = ROOT / "tests/tempo/data"
 SCRIPT = ROOT / "scripts/config_schema.py"
 
 
-def write(folder, fields):
+def write(folder, fields, tenant=DATA / "fields.json.gz"):
     """The outcome of the script for these fields, and the table that it wrote."""
     table = Path(folder, "table.inc")
     Path(folder, "fields.json").write_text(json.dumps(fields), encoding="utf-8")
     done = subprocess.run([sys.executable, SCRIPT, f"{folder}/fields.json", DATA / "config_patches.json",
-                           DATA / "fields.json.gz", table],
+                           tenant, table],
                           capture_output=True, text=True, check=False)
     return done, table.read_text(encoding="utf-8") if table.exists() else ""
 
@@ -57,6 +57,24 @@ class ConfigSchema(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             done, _ = write(folder, self.fields)
         self.assertIn("say in NAMED what x.Names is", done.stderr)
+
+    def test_a_secret_that_the_program_does_not_know_stops_it(self) -> None:
+        self.fields["3.0"].append({"path": "new", "type": "moved.Secret", "kind": "string", "own_reader": True})
+        with tempfile.TemporaryDirectory() as folder:
+            done, _ = write(folder, self.fields)
+        self.assertIn("say in RENAMED whether moved.Secret is", done.stderr)
+
+    def test_a_flat_name_is_the_whole_scoped_path_or_else_its_end(self) -> None:
+        tenant = json.loads(gzip.decompress((DATA / "fields.json.gz").read_bytes()))
+        twins = {"toll_amount": "toll.amount", "ration_amount": "read.ration.amount", "read_toll_amount": "read.toll.amount"}
+        tenant["3.0"]["legacy"] += [{"path": name, "type": "int"} for name in twins]
+        tenant["3.0"]["scoped"] += [{"path": path, "type": "int"} for path in twins.values()]
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "tenant.json").write_text(json.dumps(tenant), encoding="utf-8")
+            done, table = write(folder, self.fields, Path(folder, "tenant.json"))
+        self.assertEqual(done.returncode, 0, done.stderr)
+        for name, path in twins.items():
+            self.assertRegex(table, rf'"{name}", .*, "{path}", flat')
 
 
 if __name__ == "__main__":
