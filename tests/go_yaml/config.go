@@ -222,7 +222,7 @@ func newConfigs(folder string, seed int64) (*configs, error) {
 		return nil, err
 	}
 	all := &configs{configTexts: newConfigTexts(seed)}
-	for _, version := range versions {
+	for _, version := range recentVersions(legacy) {
 		all.tempos = append(all.tempos, newConfigTempo(version, fields[version], legacy[version].Legacy))
 		for _, field := range fields[version] {
 			all.fields.add(field)

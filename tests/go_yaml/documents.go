@@ -18,7 +18,7 @@ type documents struct {
 func newDocuments(seed int64, fields map[string]formats, seeds []string) *documents {
 	d := &documents{random: rand.New(rand.NewSource(seed)), texts: newGenerator(seed, seeds)}
 	seen := map[string]bool{}
-	for _, version := range versions {
+	for _, version := range recentVersions(fields) {
 		for _, f := range fields[version].Scoped {
 			if !seen["s"+f.Path] && f.Path != "<inline>" {
 				d.scoped = append(d.scoped, f)

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -36,12 +37,25 @@ type tempo struct {
 	scoped, legacy reflect.Type
 }
 
-// In the order of release.
-var versions = []string{"2.9", "2.10", "3.0", "3.1"}
+// recentVersions returns the recorded versions from 2.9 on, in the order of release.
+// tests/tempo/verdicts.hpp answers for the same ones.
+func recentVersions(fields map[string]formats) []string {
+	versions := slices.SortedFunc(maps.Keys(fields), compareVersions)
+	return versions[slices.Index(versions, "2.9"):]
+}
+
+func compareVersions(a, b string) int {
+	numbers := func(version string) []int {
+		var major, minor int
+		fmt.Sscanf(version, "%d.%d", &major, &minor)
+		return []int{major, minor}
+	}
+	return slices.Compare(numbers(a), numbers(b))
+}
 
 // since is true for this version and later ones.
 func since(first, version string) bool {
-	return slices.Index(versions, version) >= slices.Index(versions, first)
+	return compareVersions(version, first) >= 0
 }
 
 // The known versions, and files to ask them about.
@@ -57,7 +71,7 @@ func newTempos(folder string, seed int64, seeds []string) (*tempos, error) {
 		return nil, err
 	}
 	all := &tempos{documents: newDocuments(seed, fields, seeds)}
-	for _, version := range versions {
+	for _, version := range recentVersions(fields) {
 		all.known = append(all.known, newTempo(version, fields[version]))
 	}
 	return all, readLines(filepath.Join(folder, "cases.jsonl.gz"), all.standFor)

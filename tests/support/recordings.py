@@ -7,6 +7,7 @@ second source has no tests, so nothing is skipped.
 import gzip
 import json
 import os
+import re
 from pathlib import Path
 
 
@@ -23,6 +24,9 @@ def optional_folder() -> Path | None:
 TESTS = Path(__file__).resolve().parents[1]
 BESIDE = optional_folder()
 SOURCES = ["committed", "beside"] if BESIDE else ["committed"]
+# The minor versions of Tempo, in the order of release. The last one is the default.
+TEMPO_MINORS = [".".join(numbers) for numbers in re.findall(
+    r"^MINOR\((\d+), (\d+)\)", (TESTS.parent / "include/tempo_admission/tempo/releases.inc").read_text(), re.MULTILINE)]
 REVIEWS = TESTS / "kube" / "data" / "reviews.jsonl.gz"
 CHARTS = TESTS / "charts" / "rendered.jsonl.gz"
 OVERRIDES = TESTS / "tempo" / "data" / "cases.jsonl.gz"

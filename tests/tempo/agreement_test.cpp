@@ -11,6 +11,7 @@
 #include "draws.hpp"
 #include "table.hpp"
 #include "tempo/recorded.hpp"
+#include "tempo/verdicts.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
 namespace tempo_admission::tempo {
@@ -82,8 +83,6 @@ std::vector<RecordedVerdicts::ParamType> with_each(const char* file,
   for (const Version version : versions) rows.emplace_back(file, version);
   return rows;
 }
-
-constexpr Version recent_versions[] = {Version::v2_9, Version::v2_10, Version::v3_0, Version::v3_1};
 
 ROWS(Every, RecordedVerdicts, with_each("cases.jsonl.gz", known_versions), name_of);
 ROWS(Recent, RecordedVerdicts, with_each(generated, recent_versions), name_of);

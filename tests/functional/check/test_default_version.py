@@ -10,6 +10,7 @@ from support.objects import (
     with_metadata,
 )
 from support.program import check_json, run
+from support.recordings import TEMPO_MINORS
 
 STORAGE = "storage: {trace: {backend: local, wal: {path: /w}, local: {path: /b}}}\n"
 GONE_IN_3_1 = ["master_name: main", "sentinel_username: me", "sentinel_password: word", "idle_timeout: 1m", "max_connection_age: 1h"]
@@ -45,9 +46,9 @@ def test_a_field_that_no_version_has_stays_an_error():
     assert errors_of("overrides: {team: {favourite_colour: red}}\n", "--overrides") != []
 
 
-def test_the_schema_is_that_of_3_1_unless_another_is_named():
-    default, old, new = (run("schema", "config", *flags).stdout for flags in ([], ["--tempo-version=3.0"], ["--tempo-version=3.1"]))
-    assert default == new
+def test_the_schema_is_that_of_the_newest_version_unless_another_is_named():
+    old, new, newest = (run("schema", "config", "--tempo-version", version).stdout for version in ("3.0", "3.1", TEMPO_MINORS[-1]))
+    assert run("schema", "config").stdout == newest
     assert (b'"master_name"' in old, b'"single_node"' in old) == (True, False)
     assert (b'"master_name"' in new, b'"single_node"' in new) == (False, True)
 

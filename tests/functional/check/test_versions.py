@@ -9,6 +9,7 @@ from support.objects import (
     with_labels,
 )
 from support.program import check_json, run
+from support.recordings import TEMPO_MINORS
 
 STORAGE = "storage: {trace: {backend: local, wal: {path: /w}, local: {path: /b}}}\n"
 UNTIL_2_7 = STORAGE + "querier: {search: {prefer_self: 10}}\n"
@@ -76,7 +77,7 @@ def test_another_patch_in_the_image_is_no_difference():
 
 @pytest.mark.parametrize(("flag", "text", "loaders", "words"), [
     ("--config", UNTIL_2_7, ["2.4", "2.5", "2.6", "2.7"], "Tempo 2.4 to 2.7 load it"),
-    ("--overrides", TENANT_SINCE_2_8, ["2.8", "2.9", "2.10", "3.0", "3.1"], "Tempo 2.8 to 3.1 load it"),
+    ("--overrides", TENANT_SINCE_2_8, TEMPO_MINORS[TEMPO_MINORS.index("2.8"):], f"Tempo 2.8 to {TEMPO_MINORS[-1]} load it"),
 ])
 def test_without_a_version_the_report_says_which_load_the_file(flag, text, loaders, words):
     result = result_of(flag, text=text)

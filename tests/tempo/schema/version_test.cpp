@@ -86,8 +86,9 @@ TEST(ListOfVersions, ReadsAsASentence) {
   EXPECT_EQ(list_of(VersionSet()), "");
   EXPECT_EQ(list_of(std::array{v3_0}), "3.0");
   EXPECT_EQ(list_of(VersionSet::between(v2_9, v3_1)), "2.9, 2.10 and 3.0");
-  EXPECT_EQ(list_of(known_versions), "2.4 to 3.1");
-  EXPECT_EQ(list_of(some_patches), "2.9.3 to 2.9.5, 2.10.6 to 2.10.11, 3.0 and 3.1");
+  EXPECT_EQ(list_of(known_versions), "2.4 to " + std::string(to_string(default_version)));
+  EXPECT_EQ(list_of(some_patches & (VersionSet::before(v3_1) | VersionSet::of(v3_1))),
+            "2.9.3 to 2.9.5, 2.10.6 to 2.10.11, 3.0 and 3.1");
 }
 
 }  // namespace
