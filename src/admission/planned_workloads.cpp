@@ -202,12 +202,15 @@ class PlannedWorkloads {
       return finding.detail == Detail::advises_replicas && finding.impact == Impact::outage;
     };
     if (std::ranges::none_of(verdict.nonfatal_findings, lacks_builders)) return;
+    const std::string count = std::to_string(live_stores_.replicas);
     Diagnostic problem = diagnostic(
         code::change_loses_traces, Position(),
-        std::to_string(live_stores_.replicas) + " live-stores need more block-builders than " +
-            std::to_string(builders_.replicas) + ": some traces would never be stored",
-        "add block-builders, until their number times block_builder.partitions_per_instance "
-        "reaches that of the live-stores");
+        count + " live-stores need " + count + " partitions, too many for " +
+            counted(static_cast<std::size_t>(builders_.replicas), "block-builder") +
+            "; some traces would never be stored",
+        "run a block-builder for each partition, or raise block_builder.partitions_per_instance; "
+        "check that Kafka's topic has " +
+            count + " partitions");
     std::string subject = problem.message;
     for (const policy::Setup& setup : verdict.setups)
       if (const policy::Text* config = setup.text(policy::TextFormat::config))

@@ -1,4 +1,4 @@
-"""A refused upgrade of tempo-tenants under the default policy never blocks a revocation."""
+"""A refused upgrade of tempo-tenants under the default policy names the values that help, and never blocks a revocation."""
 
 import os
 import re
@@ -9,6 +9,7 @@ from harness.objects import unique
 from harness.provisioning import Tenants
 from harness.release import GUARDED, Release
 from harness.tools import CACHE
+from support.objects import config_map, with_metadata
 
 EXPIRING = "policy.tenants[0].name=declared-tenants,policy.tenants[0].declared.requireExpiration=true"
 COMMON = {"ingestion": {"rate_limit_bytes": 10**7, "burst_size_bytes": 10**7}}
@@ -66,3 +67,28 @@ def test_the_printed_command_revokes_in_a_half_stored_release(cluster, teams, re
     subprocess.run(["sh", "-c", command], env=cluster.environment() | editor, check=True)
     teams.run_cron_job()
     assert set(teams.writers()) == {"old", "mail"}
+
+
+def test_a_new_team_is_led_to_the_config_map_of_tempo_and_then_to_a_confirmation(cluster, teams):
+    config = ("{multitenancy_enabled: true, storage: {trace: {backend: gcs, gcs: {bucket_name: spans}}},"
+              " overrides: {per_tenant_override_config: /limits/overrides.yaml}, backend_worker: {compaction: {block_retention: 720h}}}")
+    labels = {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/version": "3.1.2"}
+    assert cluster.api.create(config_map({"tempo.yaml": config}, with_metadata(name="traces-config", namespace=teams.namespace, labels=labels))).ok
+
+    lost = teams.upgrade(tenantsByName=DEPLOYED | {"new": team()})[0].stderr
+    assert lost.count("in limits.tempoConfigMap of this chart's values") == 2 and "tempo.neighbours" not in lost
+    named = "--set=limits.tempoConfigMap=traces-config"
+    shorter = teams.upgrade(named, tenantsByName=DEPLOYED | {"new": team(7)})[0].stderr
+    assert "Tenant 'new' would keep traces for 7d, less than the default" in shorter
+    assert "If the tenant has never sent traces, confirm the change in the policy's suppressions." in shorter
+    assert "revoke" not in lost + shorter
+    assert teams.upgrade(named, tenantsByName=DEPLOYED | {"new": team()})[0].returncode == 0
+
+
+def test_a_field_of_another_version_is_led_to_the_charts_key(teams):
+    limits = "limits.common.metrics_generator.processor.local_blocks.max_live_traces=5"
+    unknown = teams.upgrade("--set", limits)[0]
+    assert unknown.returncode == 0 and "Tempo's version is unknown, and Tempo 3.0 and 3.1 refuse this" in unknown.stderr
+    assert "Set limits.tempoVersion in this chart's values" in unknown.stderr
+    known = teams.upgrade("--set", limits, "--set-string=limits.tempoVersion=3.1")[0]
+    assert known.returncode == 1 and "reads this, set limits.tempoVersion in this chart's values" in known.stderr

@@ -86,21 +86,21 @@ a restart on the file of Tempo 3:
 a shorter retention in a flag:
   dry run:
     warnings:
-    - '[dry run] the real write may be refused: pier-compactor: The retention of tenants without overrides would fall to 1d. Traces older than 1d would be deleted. [change/loses-traces]'
+    - '[dry run] the real write may be refused: pier-compactor: The default retention would fall to 1d. Traces older than 1d would be deleted. [change/loses-traces]'
   write:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
-    - '  The retention of tenants without overrides would fall to 1d. Traces older than 1d would be deleted. To keep them, set the flag -compactor.compaction.compaction.block-retention to the current retention (tempo-admission tenants --cluster -n tempo shows it). Or confirm the change in the policy''s suppressions. [change/loses-traces]'
+    - '  The default retention would fall to 1d. Traces older than 1d would be deleted. To keep them, set the flag -compactor.compaction.compaction.block-retention to the current retention (tempo-admission tenants --cluster -n tempo shows it). Or confirm the change in the policy''s suppressions. [change/loses-traces]'
     - '    - {code: change/loses-traces, namespaces: ["tempo"], release: "pier", path: compactor.compaction.block_retention, newValue: "1d", until: "DAY", reason: intended}'
     - '  To confirm, have the webhook''s administrators add that entry to policy.suppressions in its Helm values, and try again.'
 a shorter retention in a variable:
   dry run:
     warnings:
-    - '[dry run] the real write may be refused: pier-compactor: The retention of tenants without overrides would fall. Older traces would be deleted. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). [change/loses-traces]'
+    - '[dry run] the real write may be refused: pier-compactor: The default retention would fall. Older traces would be deleted. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). [change/loses-traces]'
   write:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
-    - '  The retention of tenants without overrides would fall. Older traces would be deleted. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). Or confirm the change in the policy''s suppressions. [change/loses-traces]'
+    - '  The default retention would fall. Older traces would be deleted. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). Or confirm the change in the policy''s suppressions. [change/loses-traces]'
     - '    - {code: change/loses-traces, namespaces: ["tempo"], release: "pier", newValue: "rollout-65f7aec8691d", until: "DAY", reason: intended}'
     - '  To confirm, have the webhook''s administrators add that entry to policy.suppressions in its Helm values, and try again.'
 a shorter retention in hashed tenants:
@@ -124,11 +124,11 @@ a typo beside missing tenants:
 a variable from a Secret:
   dry run:
     warnings:
-    - '[dry run] the real write may be refused: pier-compactor: The retention of tenants without overrides would change. Traces may be lost. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). [change/not-known]'
+    - '[dry run] the real write may be refused: pier-compactor: The default retention would change. Traces may be lost. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). [change/not-known]'
   write:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
-    - '  The retention of tenants without overrides would change. Traces may be lost. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). Or confirm the change in the policy''s suppressions. [change/not-known]'
+    - '  The default retention would change. Traces may be lost. Keep the current retention (tempo-admission tenants --cluster -n tempo shows it). Or confirm the change in the policy''s suppressions. [change/not-known]'
     - '    - {code: change/not-known, namespaces: ["tempo"], release: "pier", newValue: "rollout-1ce65caae9c5", until: "DAY", reason: intended}'
     - '  To confirm, have the webhook''s administrators add that entry to policy.suppressions in its Helm values, and try again.'
 a variable that may be any flag:

@@ -76,12 +76,14 @@ inline constexpr std::uint32_t no_tenant = 0xFFFFFFFF;
 // A case of a finding that other code words in its own way, so that nobody searches a message.
 enum class Detail : std::uint8_t {
   none,
+  adds_tenant,             // a loss concerns only tenants that get their first entry
   advises_removal,         // the hint says to remove the key
   announces_refusal,       // a warning says that the webhook may refuse the real write
   belongs_in_defaults,     // a limit stands beside `overrides.defaults`
   unread_retention,        // tempo.yaml has the retention only for another module
   depends_on_collector,    // one scrape is by a monitor, and the other by annotations
   advises_replicas,        // the hint is about a number of pods, and not about the finding's field
+  lacks_partitions,        // Kafka's topic is created with fewer partitions than live-stores
   lacks_processors,        // nothing gives the metrics-generator a processor
   loses_processors,        // a first entry omits the processors that its tenant has had
   may_gain_processors,     // a tenant has none, but Tempo's API for overrides can add one

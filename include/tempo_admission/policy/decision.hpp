@@ -48,7 +48,7 @@ struct Step {
 
 // A setting of tempo.yaml, or of its flag, that breaks a limit. These words quote only the policy.
 struct BrokenLimit {
-  std::string field;   // its path in tempo.yaml
+  std::string field;   // its path in tempo.yaml; empty if the check ignores flags
   std::string demand;  // "the retention must be at least 10d"
   std::string reason;
 };
@@ -96,6 +96,7 @@ struct Finding {
 // Returns `advice`, followed by the clause that introduces the finding's confirmation, if any.
 [[nodiscard]] inline std::string or_confirm(std::string advice, const Finding& finding) {
   if (finding.loss.confirmation.empty()) return advice;
+  if (advice.ends_with("confirm the change")) return advice + " in the policy's suppressions";
   if (finding.what.lift != Lift::possible)
     return advice + "; or confirm the change in the policy's suppressions";
   if (!advice.empty())

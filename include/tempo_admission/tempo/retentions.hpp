@@ -31,6 +31,9 @@ struct Retentions {
   std::optional<Setting> idle_module_retention;
   // True if the module that seems unused may run after all, because Tempo's flags are unknown.
   bool may_idle_module_run = false;
+  // True if the file gives the backend workers another retention than the scheduler. Tempo's charts
+  // copy the scheduler's to the workers, unless their values set the workers' own key.
+  bool has_own_worker_retention = false;
   TenantBlock defaults;
   std::vector<TenantBlock> blocks;  // sorted by tenant name
   Setting overrides_path;

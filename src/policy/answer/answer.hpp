@@ -48,7 +48,8 @@ namespace tempo_admission::policy {
 // annotations that a Service lacks share one line, because one `helm install` prints the warnings
 // of many Services.
 [[nodiscard]] std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
-                                                       std::string_view object_name = {});
+                                                       std::string_view object_name = {},
+                                                       const kube::Object& object = {});
 
 // What the API server's audit log keeps of a decision. Values depend only on the object: on
 // reinvocation the API server rejects a different value for the same key. Sorted by key. Keys:

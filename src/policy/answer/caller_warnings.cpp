@@ -7,6 +7,7 @@
 
 #include "policy/answer/finding_text.hpp"
 #include "policy/answer/sentences.hpp"
+#include "policy/model/object_filter.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/status.hpp"
@@ -195,8 +196,12 @@ bool is_from_before(const Finding& finding) {
 }
 
 // Advice for one version may harm another, so all such findings get one line, and no advice.
-Finding about_versions(Finding first) {
+Finding about_versions(Finding first, const kube::Object& object) {
   first.what.hint = "set the label app.kubernetes.io/version to the Tempo that runs";
+  if (!is_config_map_of_tenants_chart(object)) return first;
+  std::string& message = first.what.message;  // It starts like "Tempo 3.1 refuses this: ".
+  message = "Tempo's version is unknown, and " + message.substr(0, message.find(": "));
+  first.what.hint = "set limits.tempoVersion in this chart's values";
   return first;
 }
 
@@ -288,12 +293,13 @@ std::vector<SharedCause> new_causes(const std::vector<Finding>& findings, Rank r
 
 // Adds the lines that stand for several findings. `more` did not fit.
 void add_summaries(const std::vector<Finding>& findings, std::string_view object_name,
-                   std::size_t more, std::vector<std::string>& warnings) {
+                   const kube::Object& object, std::size_t more,
+                   std::vector<std::string>& warnings) {
   const auto of_versions = std::ranges::find_if(findings, [](const Finding& one) {
     return is_warned_of(one) && !is_from_before(one) && one.what.is_of_some_versions;
   });
   if (of_versions != findings.end()) {
-    const Finding summary = about_versions(*of_versions);
+    const Finding summary = about_versions(*of_versions, object);
     add({&summary}, object_name, warnings, more);
   }
   if (const Finding* tolerated = worst_tolerated(findings)) {
@@ -360,7 +366,7 @@ std::vector<std::string> confirmed_losses(const Decision& decision, std::string_
 }
 
 std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
-                                         std::string_view object_name) {
+                                         std::string_view object_name, const kube::Object& object) {
   std::vector<std::string> warnings;
   std::size_t more = 0;
   for (const auto rank : {Rank::loss, Rank::error, Rank::outage, Rank::warning}) {
@@ -374,7 +380,7 @@ std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
       }
     }
   }
-  add_summaries(findings, object_name, more, warnings);
+  add_summaries(findings, object_name, object, more, warnings);
   return warnings;
 }
 

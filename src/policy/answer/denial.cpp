@@ -4,6 +4,7 @@
 #include <array>
 
 #include "policy/answer/finding_text.hpp"
+#include "policy/model/object_filter.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -63,7 +64,8 @@ std::string headline(const std::string& errors, const Denying& denying, const De
 }
 
 // Empty unless the denial may come of a wrong version.
-std::string_view how_to_set_version(const Denying& denying, const Decision& decision) {
+std::string_view how_to_set_version(const Denying& denying, const Decision& decision,
+                                    const kube::Object& object) {
   const auto from = decision.tempo_version_from;
   const auto stops_tempo = [](const Finding* finding) { return finding->what.stops_tempo(); };
   if (!decision.depends_on_version || from == VersionSource::unknown ||
@@ -71,6 +73,8 @@ std::string_view how_to_set_version(const Denying& denying, const Decision& deci
     return {};
   if (from == VersionSource::flag) return "change the webhook's --tempo-version";
   if (from == VersionSource::rule) return "change tempoVersion or tempo.version in the policy";
+  if (is_config_map_of_tenants_chart(object))
+    return "set limits.tempoVersion in this chart's values";
   return "set the label app.kubernetes.io/version to its version (in Helm values: "
          "tempo-admission.io/tempo-version below global.commonLabels), or tempoVersion in the "
          "policy's rule";
@@ -116,9 +120,10 @@ void add_lines_to_paste(const Finding& finding, std::string& text) {
 }
 
 // The lines that follow the errors. Each reason stands once, and last, since it names the contact.
-std::string ending_of(const Denying& denying, const Decision& decision, const std::string& note) {
+std::string ending_of(const Denying& denying, const Decision& decision, const kube::Object& object,
+                      const std::string& note) {
   std::string ending;
-  if (const auto how = how_to_set_version(denying, decision); !how.empty())
+  if (const auto how = how_to_set_version(denying, decision, object); !how.empty())
     ending.append("\n  If another version of Tempo reads this, ").append(how) += '.';
   ending += note;
   std::vector<std::string_view> said;
@@ -210,8 +215,9 @@ kube::Status denial_of_release(std::string_view release, std::span<const Refused
     message += '\n' + message_of(denying_findings(decision), decision, request);
   return {.code = forbidden,
           .reason = std::string(kube::status_reason(forbidden)),
-          .message = without_deleting_phrases(message +
-                                              ending_of(denying_findings(merged), merged, note))};
+          .message =
+              without_deleting_phrases(message + ending_of(denying_findings(merged), merged,
+                                                           writes.front().request.object, note))};
 }
 
 std::optional<kube::Status> denial_of(const Decision& decision,
@@ -223,7 +229,7 @@ std::optional<kube::Status> denial_of(const Decision& decision,
   kube::Status status;
   status.code = code_of(denying, request);
   status.reason = kube::status_reason(status.code);
-  const std::string ending = ending_of(denying, decision, note);
+  const std::string ending = ending_of(denying, decision, request.object, note);
   status.message = without_deleting_phrases(message_of(denying, decision, request) + ending);
   // Helm appends its next error to the last line, which must therefore not be one to paste.
   const std::string_view last_attachment = attachment_of(denying.back()->what);

@@ -9,6 +9,7 @@
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/disclosure.hpp"
@@ -32,6 +33,8 @@ constexpr auto case_words = std::to_array<CaseWords>({
     {Detail::escapes_disabled_compaction,
      "the defaults' compaction_disabled misses this tenant, so its traces still expire",
      "set 'compaction.compaction_disabled' to true in the tenant"},
+    {Detail::lacks_partitions, "the topic is created with fewer partitions than live-stores",
+     "add partitions, or some traces would never be stored"},
     {Detail::lacks_processors, "the metrics-generator has no processors, and makes no metrics",
      "set metrics_generator.processors in overrides.defaults, and in each tenant"},
     {Detail::loses_processors,
@@ -75,7 +78,8 @@ void say_only_the_code(const Model& model, std::string_view original, Finding& f
 // already leave out all that the writer may not read.
 bool is_safe_to_show(const Finding& finding) {
   return is_about_loss(finding.what) || finding.what.detail == Detail::loses_processors ||
-         finding.what.code == code::manifest_would_not_start.code ||
+         is_one_of(finding.what.code,
+                   {code::manifest_would_not_start.code, code::configmap_not_read.code}) ||
          (finding.evidence.has(Evidence::fetched_file) && finding.evidence.has(Evidence::advice));
 }
 

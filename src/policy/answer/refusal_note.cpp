@@ -73,12 +73,6 @@ std::string format_release_selector(const kube::AdmissionRequest& request) {
   return std::string(instance_label) + '=' + std::string(release);
 }
 
-// The Helm chart tempo-tenants, which writes the declared tenants, marks its ConfigMaps with this
-// annotation.
-bool is_from_tenants_chart(const kube::AdmissionRequest& request) {
-  return request.object.annotations().contains("tempo-admission.io/limits");
-}
-
 // Returns advice on revoking a token with kubectl, or "" if it is not needed. It is needed if this
 // refusal fails an upgrade of the chart tempo-tenants, because the user then cannot revoke a token
 // through Helm.
@@ -87,7 +81,13 @@ std::string advise_revoking_token_with_kubectl(const kube::AdmissionRequest& req
   const bool fails_upgrade =
       request.operation == kube::Operation::update || is_preflight_copy_review(decision);
   const std::string selector = format_release_selector(request);
-  if (!fails_upgrade || selector.empty() || !is_from_tenants_chart(request)) return {};
+  if (!fails_upgrade || selector.empty() || !is_config_map_of_tenants_chart(request.object))
+    return {};
+  // An upgrade without the new tenants would pass, and can revoke a token.
+  if (std::ranges::all_of(decision.findings, [](const Finding& finding) {
+        return !denies(finding) || finding.what.detail == Detail::adds_tenant;
+      }))
+    return {};
   const ShellCommand kubectl{"kubectl", "-n", request.namespace_name};
   const ShellCommand find_declaration = kubectl.with(
       {"get", "configmap", "-o", "name", "-l", selector + ",tempo-admission.io/tenants=true"});

@@ -158,7 +158,7 @@ std::vector<std::string> warnings_for_writer(const Policy& policy, const Questio
   const std::string_view name =
       request.name.empty() ? request.object.generate_name() : request.name;
   const auto format_warnings = [&](const std::vector<Finding>& findings) {
-    return caller_warnings(findings, name);
+    return caller_warnings(findings, name, request.object);
   };
   // A Service holds none of Tempo's files, so its findings need no filtering.
   if (request.is_core("Service")) return format_warnings(decision.findings);

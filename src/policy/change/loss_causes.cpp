@@ -331,6 +331,10 @@ class LossCauseFinder {
     }
     add_causes_for_unread_overrides();
     compare_retention_of_idle_compactor_or_worker();
+    for (LossCause& cause : causes_)
+      cause.needs_worker_key = before_.has_own_worker_retention ||
+                               after_.has_own_worker_retention ||
+                               cause.after->origin == Setting::Origin::builtin;
   }
 
   // Returns whether an existing cause already points to this Setting object.

@@ -74,6 +74,7 @@ struct LossCause {
   bool had_no_volume = false;        // Nothing is lost, but the webhook cannot know that.
   bool is_confirmed = false;  // The user intends the loss, so the message states it as a fact.
   bool is_doubted = false;  // The files show the loss for certain, and `missing` is Change::doubt.
+  bool needs_worker_key = false;  // The chart's usual key does not reach the backend workers.
   // The loss occurs only if Tempo 2 reads the new tempo.yaml, which was written for Tempo 3.
   bool is_only_in_tempo_2 = false;
   // Says which values must be kept out of messages. A value is hidden if the webhook knows it only

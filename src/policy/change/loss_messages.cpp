@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
@@ -44,8 +45,8 @@ struct RetentionKey {
   std::string_view field;
   std::string_view key;
   std::string_view location = "the chart's values";
-  // If `key` is not set, the chart fills the field from this key.
-  std::string_view fallback_key = {};
+  // This key sets the field for the backend workers alone, and overrides `key`.
+  std::string_view worker_key = {};
 };
 constexpr auto retention_keys = std::to_array<RetentionKey>({
     {.chart_or_kind = "tempo",
@@ -53,15 +54,15 @@ constexpr auto retention_keys = std::to_array<RetentionKey>({
      .key = "tempo.retention"},
     {.chart_or_kind = "tempo",
      .field = "backend_worker.compaction.block_retention",
-     .key = "tempo.backendWorker.compaction.block_retention"},
+     .key = "tempo.retention",
+     .worker_key = "tempo.backendWorker.compaction.block_retention"},
     {.chart_or_kind = "tempo-distributed",
      .field = "compactor.compaction.block_retention",
      .key = "compactor.config.compaction.block_retention"},
     {.chart_or_kind = "tempo-distributed",
      .field = "backend_worker.compaction.block_retention",
-     .key = "backendWorker.config.compaction.block_retention",
-     .location = "the chart's values",
-     .fallback_key = "backendScheduler.config.provider.compaction.compaction.block_retention"},
+     .key = "backendScheduler.config.provider.compaction.compaction.block_retention",
+     .worker_key = "backendWorker.config.compaction.block_retention"},
     {.chart_or_kind = "TempoStack",
      .field = "compactor.compaction.block_retention",
      .key = "spec.retention.global.traces",
@@ -150,6 +151,15 @@ std::string describe_deleted_traces(const LossCause& cause, const std::string& n
   return (cause.after->number == 0 ? "all traces" : "traces older than " + new_retention) + fate;
 }
 
+// Returns whether tempo.yaml lowers the retention that tenants get unless they set their own.
+bool is_cut_of_default(const LossCause& cause) {
+  const bool is_only_tenant =
+      cause.tenant == "single-tenant" && cause.before->origin != Setting::Origin::tenant;
+  return cause.edited_tenant.empty() &&
+         cause.affects != LossCause::AffectedTenants::overrides_without_retention &&
+         (cause.tenant.empty() || is_only_tenant);
+}
+
 std::string retention_loss_message(std::span<const LossCause> causes) {
   const LossCause& cause = causes.front();
   // If a tenant's name must not be printed, its old retention is omitted too, because that would
@@ -165,20 +175,20 @@ std::string retention_loss_message(std::span<const LossCause> causes) {
   const std::string from = format_retention_phrase(" from ", before);
   const std::string to = format_retention_phrase(" to ", after);
   const std::string tenants = format_printable_tenant_names(causes);
+  const std::string subject = std::ranges::all_of(causes, is_cut_of_default)
+                                  ? "the default retention"
+                                  : "the retention of " + tenants;
   if (!cause.is_certain())
-    return "the retention of " + tenants + would(cause, "change") + (hides_tenant ? "" : from + to);
+    return subject + would(cause, "change") + (hides_tenant ? "" : from + to);
   const std::string deleted = "; " + describe_deleted_traces(cause, after);
-  const bool is_single_cause = causes.size() == 1;
-  const std::string cut =
-      would(cause, is_single_cause ? "cut its retention" : "cut their retention");
+  const char* cut = causes.size() == 1 ? "cut its retention" : "cut their retention";
   if (std::ranges::all_of(causes, &LossCause::may_mention_removed_entry))
-    return "removing " + tenants + cut + from +
+    return "removing " + tenants + would(cause, cut) + from +
            format_retention_phrase(" to ", after, "the default") + deleted;
   if (std::ranges::all_of(causes, &LossCause::may_mention_added_entry))
-    return (is_single_cause ? "the new entry for " : "the new entries for ") + tenants + cut +
-           format_retention_phrase(" from ", before, "the default") + to + deleted;
-  return "the retention of " + tenants + (cause.is_confirmed ? " falls" : " would fall") + from +
-         to + deleted;
+    return tenants + would(cause, "keep traces for ") + (after.empty() ? "" : after + ", ") +
+           "less than the default" + format_retention_phrase(" of ", before);
+  return subject + (cause.is_confirmed ? " falls" : " would fall") + from + to + deleted;
 }
 
 std::string multitenancy_loss_message(const LossCause& cause) {
@@ -276,12 +286,14 @@ bool is_rendered_from_helm_values(const Setting& setting) {
   return setting.layer != nullptr && setting.layer->chart_tempo_version.has_value();
 }
 
-// Returns the key to recommend for a retention that was not found in the user's files.
-std::string_view helm_key_to_recommend(const RetentionKey& row, const Setting& retention) {
-  if (row.fallback_key.empty()) return row.key;
-  // Prefer `fallback_key`, which users set more often. It works only while `key` is unset, and that
-  // is certain only if this program has seen the Helm values.
-  return is_rendered_from_helm_values(retention) ? row.fallback_key : row.key;
+// Returns whether the values seem to have the retention only where the chart read it before 3.0.0.
+// `check` sees the values, and reports an ignored key itself.
+bool has_left_retention_in_compactor(const LossCause& cause, std::string_view chart) {
+  constexpr std::chrono::nanoseconds chart_default = std::chrono::hours(48);
+  return chart == "tempo-distributed" && cause.before->field.starts_with("compactor.") &&
+         cause.after->field.starts_with("backend_worker.") &&
+         cause.after->number == chart_default.count() &&
+         !is_rendered_from_helm_values(*cause.after);
 }
 
 // Returns the hint for a retention that is set outside the tenants' overrides.
@@ -299,11 +311,15 @@ std::string hint_for_global_retention(const LossCause& cause, std::string_view c
   const auto key_row = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
     return row.chart_or_kind == chart_or_kind && row.field == cause.after->field;
   });
-  if (key_row != retention_keys.end())
-    return "to keep them, set " + in_quotes(helm_key_to_recommend(*key_row, *cause.after)) +
-           " to " + value + " in " + std::string(key_row->location);
-  const std::string field(cause.after->field.empty() ? "the retention" : cause.after->field);
-  return "to keep them, set " + field + " to " + value;
+  if (key_row == retention_keys.end()) {
+    const std::string field(cause.after->field.empty() ? "the retention" : cause.after->field);
+    return "to keep them, set " + field + " to " + value;
+  }
+  const bool is_for_workers = cause.needs_worker_key && !key_row->worker_key.empty();
+  const std::string key = in_quotes(is_for_workers ? key_row->worker_key : key_row->key);
+  if (has_left_retention_in_compactor(cause, chart_or_kind))
+    return "chart 3 and later ignore 'compactor', so move its block_retention to " + key;
+  return "to keep them, set " + key + " to " + value + " in " + std::string(key_row->location);
 }
 
 std::string hint_to_keep_retention(const LossCause& cause, std::string_view chart_or_kind) {
@@ -371,10 +387,9 @@ std::string hint_without_revealing_retention(const LossCause& cause, std::string
     return "to keep them, set compaction.block_retention in the tenant's overrides to " +
            std::string(cause.may_mention_added_entry() ? "the default" : "its current retention") +
            where_to_look;
-  return (cause.hidden.after
-              ? "keep the current retention"
-              : hint_for_global_retention(cause, chart_or_kind, "the current retention")) +
-         where_to_look;
+  const std::string current = "the current retention" + where_to_look;
+  return cause.hidden.after ? "keep " + current
+                            : hint_for_global_retention(cause, chart_or_kind, current);
 }
 
 }  // namespace

@@ -271,11 +271,18 @@ void add_advice_on_unread_file(const LossCause& cause, const ChangeContext& cont
     return start_hint_with(problem, "a ConfigMap could not be read, so try again");
   if (!context.neighbour.empty())
     end_hint_with(problem, "if the ConfigMap with tempo.yaml is not " +
-                               in_quotes(context.neighbour) +
-                               ", name it in the policy's tempo.neighbours");
+                               in_quotes(context.neighbour) + ", name it in " +
+                               context.neighbour_setting);
   end_hint_with(problem,
                 "if tempo.yaml is in a Secret, a ConfigMap with "
                 "${VARIABLES} for the credentials avoids these confirmations");
+}
+
+// The webhook cannot know whether a tenant without an entry has sent traces, but the user does.
+void advise_confirming_new_tenants(std::size_t count, Diagnostic& problem) {
+  problem.detail = Detail::adds_tenant;
+  end_hint_with(problem, std::string(count == 1 ? "if the tenant has" : "if the tenants have") +
+                             " never sent traces, confirm the change");
 }
 
 // Extends the hint on how to keep the traces with the user's other options, such as confirming the
@@ -290,12 +297,9 @@ void add_other_remedies_to_hint(const CauseGroup& group, const ChangeContext& co
   }
   add_advice_on_unread_file(first_cause, context, finding.what);
   const bool adds_tenants = std::ranges::all_of(group.causes, &LossCause::may_mention_added_entry);
-  if (adds_tenants)
-    start_hint_with(finding.what,
-                    "a new tenant has no traces to lose, but one that has used the defaults does");
-  else if (first_cause.is_found_via_fetched_config_map() && !context.neighbour.empty() &&
-           !first_cause.may_mention_removed_entry() &&
-           !(context.has_fetched_entries && first_cause.removes_overrides))
+  if (!adds_tenants && first_cause.is_found_via_fetched_config_map() &&
+      !context.neighbour.empty() && !first_cause.may_mention_removed_entry() &&
+      !(context.has_fetched_entries && first_cause.removes_overrides))
     hint += "; or first roll out that retention in the ConfigMap " + in_quotes(context.neighbour);
   if (first_cause.lasts_until_restart)
     hint +=
@@ -304,6 +308,7 @@ void add_other_remedies_to_hint(const CauseGroup& group, const ChangeContext& co
   const auto style = choose_confirmation_style(group, context);
   if (group.confirmed_by != nullptr || !style) return;
   attach_suggested_confirmation(group.causes, *style, context, finding);
+  if (adds_tenants) advise_confirming_new_tenants(group.causes.size(), finding.what);
 }
 
 // The policy can set a minimum retention. Returns whether the finding should remind the user of

@@ -33,9 +33,10 @@ struct ChangeContext {
   // The name of the ConfigMap with Tempo's other file, if tempo.yaml and the overrides file are in
   // two ConfigMaps.
   std::string_view neighbour = {};
-  Write write = Write::stored;       // Distinguishes a real write from a dry run.
-  std::string_view config_map = {};  // The name of the updated ConfigMap, if there is one.
-  std::string_view release = {};     // The object's Helm release, if it is known.
+  const char* neighbour_setting = "";  // The user can change that name here.
+  Write write = Write::stored;         // Distinguishes a real write from a dry run.
+  std::string_view config_map = {};    // The name of the updated ConfigMap, if there is one.
+  std::string_view release = {};       // The object's Helm release, if it is known.
   // The overrides file was read, so it is known which tenants have an entry in that file.
   bool was_overrides_file_read = true;
   // Computes the digests that confirm the removal of tenants. It is null unless the request writes

@@ -20,6 +20,8 @@ namespace {
 
 constexpr std::string_view compactor_retention = "compactor.compaction.block_retention";
 constexpr std::string_view worker_retention = "backend_worker.compaction.block_retention";
+constexpr std::string_view scheduler_retention =
+    "backend_scheduler.provider.compaction.compaction.block_retention";
 
 // Marks a value that is not a duration as unknown, so that it is not mistaken for 0.
 Setting mark_unknown_if_not_duration(Setting setting) {
@@ -80,7 +82,13 @@ void EffectiveConfig::set_compactor_or_worker_retention(Retentions& result) cons
       setting_from_file(by_workers ? compactor_retention : worker_retention);
   result.may_idle_module_run = sources_.containers.empty() && result.idle_module_retention &&
                                (by_workers || result.of_process.origin == Setting::Origin::builtin);
-  if (by_workers) return;
+  if (by_workers) {
+    const auto scheduler = setting_from_file(scheduler_retention);
+    result.has_own_worker_retention = scheduler &&
+                                      result.of_process.origin == Setting::Origin::file &&
+                                      scheduler->value != result.of_process.value;
+    return;
+  }
   if (Setting disabled = value("compactor.disabled"); disabled.is_on()) {
     result.compactor_disabled = std::move(disabled);
     result.compactor_disabled.number = infinite_retention;

@@ -226,8 +226,7 @@ def test_a_change_lists_a_shorter_retention_first(tmp_path):
     files = {**COMPOSED, "tempo.yaml": "multitenancy_enabled: true\n" + CONFIG}
     write(tmp_path / "main", {**files, "overrides.yaml": "overrides: {}\n"})
     lines = output(tmp_path / "new", files, ".", "--base", "../main").splitlines()
-    assert lines[0] == ("the new entry for tenant 'shop' would cut its retention from 30d to 14d; "
-                        "traces older than 14d would be deleted [change/loses-traces]")
+    assert lines[0] == "tenant 'shop' would keep traces for 14d, less than the default of 30d [change/loses-traces]"
     assert "shop: trace size 8 MB → unlimited" in lines and all(line.startswith("shop: ") for line in lines[1:])
 
 

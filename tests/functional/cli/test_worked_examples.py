@@ -24,7 +24,7 @@ spec:
 """
 STACK_LOSS = """\
 Tempo of unknown version at stack.yaml:1 (tempo-operator): 1 finding
-  stack.yaml:8:22: error: the retention of tenant 'single-tenant' would fall from 30d to 7d; traces older than 7d would be \
+  stack.yaml:8:22: error: the default retention would fall from 30d to 7d; traces older than 7d would be \
 deleted [change/loses-traces]
        = hint: to keep them, change this retention to 720h (spec.retention.global.traces, unless extraConfig has one); or \
 confirm the change in the policy's suppressions:
@@ -79,7 +79,7 @@ tempo.yaml (values.yaml:1)
 
 Breaks:
 
-- values.yaml:1:1: the chart tempo-distributed-4.7.0 needs Kafka: Tempo 3.0 writes spans to it, not to ingesters; run a Kafka \
+- values.yaml:1:1: the chart tempo-distributed-4.7.0 needs Kafka: Tempo 3 writes spans to it, not to ingesters; run a Kafka \
 broker, and set 'ingest.kafka.address'
 
 Changes:

@@ -38,7 +38,7 @@ def test_the_warnings_that_repeat_a_refusal_have_the_fix_before_the_confirmation
     with GuardedCluster(certs, tmp_path, rules) as cluster:
         cluster.store(runtime_of(START), old)
         warnings = "\n".join(cluster.write(new).warnings)
-    assert re.search(r"(?s)To keep them, set 'backendWorker\S+' to 720h in the chart's values.*To confirm it", warnings), warnings
+    assert re.search(r"(?s)so move its block_retention to 'backendScheduler\S+'.*To confirm it", warnings), warnings
 
 
 @pytest.mark.parametrize(("values", "dry_run", "says_so"), [(UPGRADE, False, True), (UPGRADE, True, False), (START, False, False)])

@@ -84,7 +84,7 @@ def test_a_tools_label_locks_no_release_out_and_causes_no_warning(cluster, chart
 def test_a_compactor_that_comes_before_its_file_gets_no_confirmation(cluster):
     apply(cluster, replace(START, chart="tempo-distributed", major=3, retention=90))
     config, compactor = apply(cluster, replace(START, chart="tempo-distributed"))
-    assert config.confirmations and "To keep them" in config.warnings[1] and "To confirm it" in config.warnings[2]
+    assert config.confirmations and "To keep them" in config.warnings[0] and "To confirm it" in config.warnings[1]
     assert "'pier-config' was probably refused. An earlier warning or the Event Refused says why." in compactor.refusal
     assert "[change/loses-traces]" in compactor.refusal
     assert not compactor.confirmations and not compactor.warnings

@@ -28,7 +28,7 @@ PLAIN = Tempo()
 SHORT = Tempo(retention="120h")
 OWN = Tempo(tenants={"maps": kept("2400h")})
 LOCAL = {"backend": "local", "local": {"path": "/data/blocks"}, "wal": {"path": "/data/wal"}}
-SHORTENED = "the retention of tenants without overrides would fall from 60d to 5d; traces older than 5d would be deleted"
+SHORTENED = "the default retention would fall from 60d to 5d; traces older than 5d would be deleted"
 
 
 def shorter(who, before, after, cause="the retention of {} would fall"):
@@ -42,9 +42,9 @@ RETENTIONS = {
     "a block comes, and inherits nothing": (
         Tempo(defaults=kept("2400h")),
         Tempo(defaults=kept("2400h"), tenants={"maps": {}}),
-        shorter("tenant 'maps'", "100d", "60d", "the new entry for {} would cut its retention"),
+        "tenant 'maps' would keep traces for 60d, less than the default of 100d",
     ),
-    "the wildcard comes": (PLAIN, Tempo(tenants={"*": kept("120h")}), SHORTENED),
+    "the wildcard comes": (PLAIN, Tempo(tenants={"*": kept("120h")}), shorter("tenants without overrides", "60d", "5d")),
     "the defaults": (PLAIN, Tempo(defaults=kept("120h")), SHORTENED),
     "the process": (PLAIN, SHORT, SHORTENED),
     "a flag": (PLAIN, Tempo(flag="120h"), SHORTENED),
@@ -54,7 +54,7 @@ RETENTIONS = {
         shorter("tenant 'maps'", "unlimited", "60d"),
     ),
     "the 0 of the process": (PLAIN, Tempo(retention="0s"),
-                             "the retention of tenants without overrides would fall from 60d to 0; all traces would be deleted"),
+                             "the default retention would fall from 60d to 0; all traces would be deleted"),
     "many tenants with one cause": (
         Tempo(tenants={name: kept("2400h") for name in "abcde"}),
         Tempo(tenants={name: kept("96h") for name in "abcde"}),
@@ -249,7 +249,7 @@ def test_each_of_many_installations_has_its_own_loss(tmp_path):
 
     losses = PullRequest(tmp_path, sites(100), sites(10)).report("tenants")["losses"]
     assert {loss["installation"].split("/")[10]: loss["message"] for loss in losses} == {
-        str(number): shorter("tenants without overrides", f"{100 + number}d", f"{10 + number}d") for number in range(40)
+        str(number): shorter("default", f"{100 + number}d", f"{10 + number}d", "the {} retention would fall") for number in range(40)
     }
 
 

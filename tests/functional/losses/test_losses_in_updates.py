@@ -82,7 +82,7 @@ def test_a_config_map_that_is_created_is_not_compared():
 def test_the_hint_names_the_value_of_the_new_chart():
     before, after, _ = LOSSES["an upgrade of the chart"]
     message = update(before, after)["status"]["message"]
-    assert "set 'backendWorker.config.compaction.block_retention' to 1440h" in message
+    assert "move its block_retention to 'backendScheduler.config.provider.compaction.compaction.block_retention'" in message
 
 
 def test_refusing_losses_enforces_nothing_else_in_tempo_yaml(policy):
@@ -144,5 +144,5 @@ def test_the_ratchet_does_not_apply(policy):
 def test_only_a_new_tenant_is_told_that_it_had_no_entry():
     after = overrides(OWN.tenants | {"maps": kept("96h"), "ferry": kept("96h")})
     lines = update(overrides(OWN.tenants), after)["status"]["message"].splitlines()
-    told, = (line for line in lines if "A new tenant has no traces to lose" in line)
+    told, = (line for line in lines if "If the tenant has never sent traces" in line)
     assert "ferry" in told and "maps" not in told

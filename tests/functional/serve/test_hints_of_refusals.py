@@ -68,8 +68,8 @@ def test_a_lower_default_retention_is_explained_once_and_confirmed_once(certs, t
     with GuardedCluster(certs, tmp_path) as guarded:
         guarded.store(*config_maps_of(before))
         refused = guarded.write(shorter)
-        assert refused.refusal.startswith("1 error") and refused.refusal.count("The retention of") == 1
-        assert "tenants without a retention of their own" in refused.refusal
+        assert refused.refusal.startswith("1 error") and refused.refusal.count("would fall") == 1
+        assert "The default retention would fall" in refused.refusal
         guarded.confirm(refused.confirmations)
         assert guarded.write(shorter).is_allowed
 

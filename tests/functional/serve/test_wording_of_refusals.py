@@ -88,7 +88,7 @@ def test_a_lost_rate_names_the_contact(cluster):
 
 @pytest.mark.parametrize(("days", "start"), [
     ({}, "Removing tenant 'mill' would cut its retention from 90d to the default."),
-    ({"mill": 90, "quay": 7}, "The new entry for tenant 'quay' would cut its retention from the default to 7d (")])
+    ({"mill": 90, "quay": 7}, "Tenant 'quay' would keep traces for 7d, less than the default (")])
 def test_an_added_and_a_removed_tenant_have_their_own_words_and_quote_no_neighbour(cluster, days, start):
     cluster.store(config_of(Values(retention=33)), runtime_of(Values(tenants={"mill": 90})))
     refusal = cluster.write(runtime_of(Values(tenants=days))).refusal

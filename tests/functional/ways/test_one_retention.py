@@ -27,7 +27,7 @@ def test_all_three_agree(tmp_path, policy, form, seed):
     change = PullRequest(tmp_path, form(tempo), form(replace(tempo, tenants=tempo.tenants | {TENANT: kept("1h")})))
     flags = [".", "--tempo-version", tempo.version]
 
-    (in_loss,) = re.findall(rf"'{TENANT}' would [a-z ]+ from (\w+) to 1h", str(change.said(*flags)))
+    (in_loss,) = re.findall(rf"'{TENANT}' would (?:fall from|keep traces for 1h, less than the default of) (\w+)", str(change.said(*flags)))
     table = run("tenants", *flags, "--tenant", TENANT, cwd=tmp_path / "base").stdout.decode()
     (in_table,) = re.findall(r"compaction\.block_retention +(\w+)", table)
     limit = policy(f"extends: default\nretention: [{{tenants: [{TENANT}], max: 1h30m}}]\n")

@@ -132,6 +132,10 @@ bool Neighbour::is_pairing_valid(const tempo::Setting& overrides_path) const {
 Neighbour::Neighbour(const Review& review, const NeighbourName& identity)
     : name(identity.name),
       paired_by(identity.paired_by),
+      setting(paired_by == PairedBy::annotation &&
+                      is_config_map_of_tenants_chart(review.request.object)
+                  ? "limits.tempoConfigMap of this chart's values"
+                  : "the policy's tempo.neighbours"),
       stored(review.fetched, name),
       rule(make_rule_to_read_neighbour(review, identity.format)),
       effort(review.model.text_steps / neighbour_budget_divisor) {}
@@ -146,15 +150,15 @@ std::optional<Diagnostic> Neighbour::remark() const {
                       "tempo.yaml was not compared: it may be in a Secret, or in another ConfigMap "
                       "than " +
                           in_quotes(name),
-                      "name such a ConfigMap in tempo.neighbours of the policy");
+                      std::string("name such a ConfigMap in ") + setting);
   const std::string file = rule.format == TextFormat::config ? "tempo.yaml" : "the tenants";
   const std::string reason = !stored.object().present() ? stored.failure()
                              : effort.is_spent()        ? "it is too large"
                                                         : "it has no such file that Tempo can read";
   return diagnostic(code::configmap_not_read, Position(),
                     "could not read " + file + " in the ConfigMap '" + name + "': " + reason,
-                    "run tempo-admission check on both files, or name the right ConfigMap in "
-                    "tempo.neighbours of the policy");
+                    "run tempo-admission check on both files, or name the right ConfigMap in " +
+                        std::string(setting));
 }
 
 // Locates the file in the fetched ConfigMap, under the first candidate key that exists. `text`

@@ -68,6 +68,7 @@ struct Neighbour {
 
   std::string name;
   PairedBy paired_by;
+  const char* setting;   // The user can change `name` here.
   FetchedObject stored;  // The ConfigMap, or the reason why it could not be fetched.
   // A synthetic rule, which only gives the kind of file and the data keys to look under.
   TextRule rule;

@@ -91,6 +91,12 @@ std::string_view chart_name_of(const kube::Object& object) {
   return label.substr(0, std::max<std::size_t>(label.find_first_of("0123456789"), 1) - 1);
 }
 
+// These releases of the chart give `tempo.retention` only to the scheduler. Flux extends the label.
+bool has_no_shared_retention_key(const kube::Object& object) {
+  const std::string_view label = object.labels().find(helm_chart_label).value_or("");
+  return label.starts_with("tempo-3.0.0") || label.starts_with("tempo-3.1.0");
+}
+
 // Finds the ways in which an update loses traces. It must outlive the causes, which point into it.
 class UpdateComparison {
  public:
@@ -122,6 +128,7 @@ class UpdateComparison {
       if (is_move_off_unshared_disks(chart, cause))
         cause.lower_to_warning(LossCause::Kind::unshared_disks);
       cause.hidden = loss_details_to_redact(cause);
+      cause.needs_worker_key |= has_no_shared_retention_key(review_.request.object);
       if (needs_unread_neighbour(cause)) cause.evidence.add(Evidence::unread_neighbour);
       if (is_harmless_undo(cause)) cause.evidence.add(Evidence::undo);
     }
@@ -443,6 +450,7 @@ ChangeContext build_change_context(const Review& review,
           .digest_of_write = digest,
           .digest_of_update = digest.empty() ? "" : digest_of_update(request.old_object, digest),
           .neighbour = review.neighbour != nullptr ? std::string_view(review.neighbour->name) : "",
+          .neighbour_setting = review.neighbour != nullptr ? review.neighbour->setting : "",
           .write = review.write(),
           .config_map = request.is_core("ConfigMap") ? request.name : "",
           .release = release_name_of(request),

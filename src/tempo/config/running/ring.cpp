@@ -117,10 +117,11 @@ void check_single_binary_replicas(const StartReport& report) {
 Message wrong_block_builder_count_message(std::int64_t live_stores, std::int64_t needed,
                                           std::int64_t builders) {
   const std::string counts = std::to_string(live_stores) + " live-stores need " +
+                             std::to_string(live_stores) + " partitions and " +
                              std::to_string(needed) + " block-builders, not " +
                              std::to_string(builders);
   if (builders < needed)
-    return {.message = counts + ": some traces are never stored",
+    return {.message = counts + "; some traces would never be stored",
             .hint = "set the block-builder's replicas to " + std::to_string(needed),
             .detail = Detail::advises_replicas,
             .impact = Impact::outage};
@@ -185,14 +186,16 @@ void check_partitions(const StartReport& report) {
   const auto live_store_count = std::to_string(live_stores);
   if (partitions > 0 && partitions < live_stores &&
       reading.flag("ingest.kafka.auto_create_topic_enabled"))
-    report_at_field(code::config_kafka_partitions, topic_partitions_path,
-                    Message{live_store_count + " live-stores need " + live_store_count +
-                                " partitions, but the topic is created with " +
-                                std::to_string(partitions) + ": traces for the others are refused",
-                            "set " + in_quotes(topic_partitions_path) + " to " + live_store_count +
-                                ", and add partitions to a topic that exists"}
-                        .about({topic_partitions_path}),
-                    report);
+    report_at_field(
+        code::config_kafka_partitions, topic_partitions_path,
+        Message{.message = live_store_count + " live-stores need " + live_store_count +
+                           " partitions, but the topic is created with " +
+                           std::to_string(partitions) + "; some traces would never be stored",
+                .hint = "set " + in_quotes(topic_partitions_path) + " to " + live_store_count +
+                        ", and add partitions to a topic that exists",
+                .detail = Detail::lacks_partitions}
+            .about({topic_partitions_path}),
+        report);
   const auto partitions_per_builder =
       std::min(reading.number(per_instance_path).value_or(0), live_stores);
   const auto builders = max_replicas_of("block-builder", reading);
