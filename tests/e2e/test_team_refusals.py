@@ -73,7 +73,8 @@ def test_a_new_team_is_led_to_the_config_map_of_tempo_and_then_to_a_confirmation
     config = ("{multitenancy_enabled: true, storage: {trace: {backend: gcs, gcs: {bucket_name: spans}}},"
               " overrides: {per_tenant_override_config: /limits/overrides.yaml}, backend_worker: {compaction: {block_retention: 720h}}}")
     labels = {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/version": "3.1.2"}
-    assert cluster.api.create(config_map({"tempo.yaml": config}, with_metadata(name="traces-config", namespace=teams.namespace, labels=labels))).ok
+    metadata = with_metadata(name="traces-config", namespace=teams.namespace, labels=labels)
+    assert cluster.api.create(config_map({"tempo.yaml": config}, metadata)).ok
 
     lost = teams.upgrade(tenantsByName=DEPLOYED | {"new": team()})[0].stderr
     assert lost.count("in limits.tempoConfigMap of this chart's values") == 2 and "tempo.neighbours" not in lost
