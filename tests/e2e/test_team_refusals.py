@@ -76,20 +76,22 @@ def test_a_new_team_is_led_to_the_config_map_of_tempo_and_then_to_a_confirmation
     metadata = with_metadata(name="traces-config", namespace=teams.namespace, labels=labels)
     assert cluster.api.create(config_map({"tempo.yaml": config}, metadata)).ok
 
-    lost = teams.upgrade(tenantsByName=DEPLOYED | {"new": team()})[0].stderr
+    valid = DEPLOYED | {"old": {"expiration": "2099-01-01T00:00:00Z"}}
+    lost = teams.upgrade(tenantsByName=valid | {"new": team()})[0].stderr
     assert lost.count("in limits.tempoConfigMap of this chart's values") == 2 and "tempo.neighbours" not in lost
     named = "--set=limits.tempoConfigMap=traces-config"
-    shorter = teams.upgrade(named, tenantsByName=DEPLOYED | {"new": team(7)})[0].stderr
+    shorter = teams.upgrade(named, tenantsByName=valid | {"new": team(7)})[0].stderr
     assert "Tenant 'new' would keep traces for 7d, less than the default" in shorter
     assert "If the tenant has never sent traces, confirm the change in the policy's suppressions." in shorter
     assert "revoke" not in lost + shorter
-    assert teams.upgrade(named, tenantsByName=DEPLOYED | {"new": team()})[0].returncode == 0
+    same = teams.upgrade(named, tenantsByName=valid | {"new": team()})[0]
+    assert same.returncode == 0, same.stderr
 
 
 def test_a_field_of_another_version_is_led_to_the_charts_key(teams):
     limits = "limits.common.metrics_generator.processor.local_blocks.max_live_traces=5"
+    known = teams.upgrade("--set", limits, "--set-string=limits.tempoVersion=3.1")[0]
+    assert known.returncode == 1 and "reads this, set limits.tempoVersion in this chart's values" in known.stderr
     unknown = teams.upgrade("--set", limits)[0]
     assert unknown.returncode == 0 and "Tempo's version is unknown, and Tempo 3.0 and 3.1 refuse this" in unknown.stderr
     assert "Set limits.tempoVersion in this chart's values" in unknown.stderr
-    known = teams.upgrade("--set", limits, "--set-string=limits.tempoVersion=3.1")[0]
-    assert known.returncode == 1 and "reads this, set limits.tempoVersion in this chart's values" in known.stderr

@@ -216,7 +216,7 @@ def test_a_scan_names_too_few_block_builders_that_an_autoscaler_has_left(cluster
     assert "Outage" not in scan(*flags).stdout
     cluster.kubectl("scale", "statefulset/pier-live-store-0", "--replicas=5", "--namespace", tempo.namespace)
     done = scan(*flags)
-    assert done.returncode == 1 and "Outage" in done.stdout and "5 live-stores need 5 block-builders" in done.stdout
+    assert done.returncode == 1 and "Outage" in done.stdout and "5 partitions and 5 block-builders, not 2" in done.stdout
 
 
 def test_helm_prints_that_a_release_was_skipped(tempo):
