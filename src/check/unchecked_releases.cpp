@@ -8,6 +8,7 @@
 #include "tempo_admission/policy/helm_releases.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::check {
 
@@ -16,6 +17,7 @@ void StoredObjects::record_release_if_unchecked(const kube::Object& object) {
   const std::string namespace_name(object.namespace_name());
   const auto name = object.annotations().find("meta.helm.sh/release-name");
   if (!name || policy::is_of_tenants_chart(object) ||
+      policy::is_config_map_of_tenants_chart(object) ||
       policy::exempts_namespace(policy_, namespace_name))
     return;
   const auto is_other_namespace = [&](const kube::StringMap& map, std::string_view key) {

@@ -14,6 +14,7 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/names.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -46,6 +47,10 @@ std::string_view release_name_of(const kube::AdmissionRequest& request) {
   if (request.kind.group == workload_group)
     return valid_name_or_empty(label.value_or(request.name));
   return valid_name_or_empty(request.name);
+}
+
+bool is_config_map_of_tenants_chart(const kube::Object& object) {
+  return object.annotations().contains("tempo-admission.io/limits");
 }
 
 bool webhook_checks_mounted_config_maps(const Model& model, const Question& question) {

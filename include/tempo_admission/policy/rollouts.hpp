@@ -45,6 +45,10 @@ inline constexpr std::string_view instance_label = "app.kubernetes.io/instance";
 // Messages quote the result, so a malformed name gives "".
 [[nodiscard]] std::string_view release_name_of(const kube::AdmissionRequest& request);
 
+// Returns whether this is a ConfigMap of the chart tempo-tenants. The chart's label cannot tell,
+// because the ConfigMap with the quotas lacks it.
+[[nodiscard]] bool is_config_map_of_tenants_chart(const kube::Object& object);
+
 struct RolloutKind {
   std::string_view group, version, kind, resource;
 };

@@ -7,12 +7,12 @@
 
 #include "policy/answer/finding_text.hpp"
 #include "policy/answer/sentences.hpp"
-#include "policy/model/object_filter.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/status.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/shared_causes.hpp"
 
 namespace tempo_admission::policy {

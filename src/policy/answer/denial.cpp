@@ -4,10 +4,10 @@
 #include <array>
 
 #include "policy/answer/finding_text.hpp"
-#include "policy/model/object_filter.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::policy {
 namespace {

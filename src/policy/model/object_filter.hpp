@@ -37,11 +37,6 @@ struct LabelGlobs {
 inline constexpr std::string_view name_label = "app.kubernetes.io/name";
 inline constexpr std::string_view helm_chart_label = "helm.sh/chart";
 
-// The chart tempo-tenants marks its ConfigMaps, because the one with the quotas lacks its label.
-[[nodiscard]] inline bool is_config_map_of_tenants_chart(const kube::Object& object) {
-  return object.annotations().contains("tempo-admission.io/limits");
-}
-
 struct ObjectFilter {
   kube::LabelSelector selector = {};
   Globs namespaces = {};                          // empty: every namespace

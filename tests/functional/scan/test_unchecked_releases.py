@@ -8,9 +8,10 @@ from stored_objects import GOOD, overrides, webhook
 ENFORCING = ("--mode=enforce", "--read-configmaps")
 
 
-def of_release(name, namespace="tempo", labels=None):
+def of_release(name, namespace="tempo", labels=None, marks=None):
     one = overrides(GOOD)
     annotations = {"meta.helm.sh/release-name": name, "meta.helm.sh/release-namespace": namespace} if name else {}
+    annotations |= marks or {}
     return one | {"metadata": one["metadata"] | {"annotations": annotations, "labels": one["metadata"]["labels"] | (labels or {})}}
 
 
@@ -19,6 +20,7 @@ def of_release(name, namespace="tempo", labels=None):
     (of_release("my-tempo"), "", ["--mode=audit"], None),
     (of_release(None), "", ENFORCING, None),
     (of_release("traces", labels={"helm.sh/chart": "tempo-tenants-0.8.0"}), "", ENFORCING, None),
+    (of_release("traces", marks={"tempo-admission.io/limits": "5f1c"}), "", ENFORCING, None),
     (of_release("traces"), "tempo: {releases: [traces]}\n", ENFORCING, None),
     (of_release("traces"), "exempt: {namespaces: [tempo]}\n", ENFORCING, None),
     (of_release("traces"), "", ENFORCING, "tempo.releases"),

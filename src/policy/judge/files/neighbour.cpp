@@ -28,6 +28,7 @@
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/setting.hpp"
 
