@@ -86,6 +86,7 @@ LIMITS = {
     "a default": ({"path": QUEUE, "max": 10}, {}, "at most 10"),
     "unlimited": ({"path": "query_frontend.search.max_duration", "max": "9h"}, {"query_frontend": {"search": {"max_duration": "0s"}}},
                   "at most 9h (tempo.yaml:6:19). Tempo reads the value as unlimited"),
+    "a variable": ({"path": "storage.trace.s3.bucket", "allowed": ["traces"]}, {"bucket": "${KEEP_FOR}"}, "traces"),
     "allowed": ({"path": LEVEL, "allowed": ["info", "warn"]}, {"server": {"log_level": "debug"}}, "info or warn"),
     "forbidden values": ({"path": LEVEL, "forbidden": ["error", "debug"]}, {"server": {"log_level": "error"}}, "none of error, debug"),
     "forbidden": ({"path": "internal_server", "forbidden": True}, {"internal_server": {"http_listen_port": 7171}}, "left out"),
@@ -100,4 +101,5 @@ def test_a_refusal_has_the_bound_and_the_reason_of_a_limit_and_no_value(certs, t
     with GuardedCluster(certs, tmp_path, yaml.safe_dump(rules)) as cluster:
         refusal = cluster.write(secret(**settings)).refusal
         assert f"{limit['path']} must be {demand}" in refusal and "ask the tracing team" in refusal
+        assert ("A ${VARIABLE} cannot be checked" in refusal) == ("${" in str(settings)), refusal
         assert not VALUES.findall(refusal) and not re.search("7171|is (error|debug)", refusal)

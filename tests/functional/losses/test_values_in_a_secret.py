@@ -47,9 +47,11 @@ def test_a_loss_fails_and_no_report_quotes_the_values(tmp_path, files, values, i
         assert done.returncode in (0, 1) and not SECRETS.findall((done.stdout + done.stderr).decode()), (command, flags)
 
 
-def test_the_first_object_store_gets_no_warning(tmp_path):
+def test_the_first_object_store_only_announces_the_webhooks_question(tmp_path):
     before, after = (with_password({"tempo": {"storage": {"trace": trace}}}, "tempo", "3.2.2", "tempo.storage.trace.s3.secret_key")
                      for trace in ({"backend": "local"}, s3()))
     without_secret = [{"release.yaml": side["release.yaml"]} for side in (before, after)]
-    assert about_losses(PullRequest(tmp_path / "a", before, after).findings()) == about_losses(
-        PullRequest(tmp_path / "b", *without_secret).findings())
+    found = about_losses(PullRequest(tmp_path / "a", before, after).findings())
+    assert found == about_losses(PullRequest(tmp_path / "b", *without_secret).findings())
+    (_, message), = found
+    assert message.startswith("an enforcing webhook will ask you to confirm the new storage")
