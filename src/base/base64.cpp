@@ -56,18 +56,19 @@ std::optional<std::string> decode_base64(std::string_view text) {
   std::string digits(text);
   std::erase_if(digits, [](char c) { return c == '\n' || c == '\r'; });
   if (digits.size() % 4 != 0) return std::nullopt;
-  const std::size_t count = digits.size() - padding_of(digits);
-  std::string bytes;
-  bytes.reserve(digits.size() / 4 * 3);
-  std::uint32_t bits = 0;
-  for (std::size_t i = 0; i < count; ++i) {
-    const auto value = digit_values[static_cast<unsigned char>(digits[i])];
-    if (value == no_digit) return std::nullopt;
-    bits = bits << 6U | value;
-    // Every digit of a group except the first completes one byte.
-    const std::size_t place = i % 4;
-    if (place != 0) bytes += static_cast<char>(bits >> (6 - 2 * place) & 0xFFU);
+  const std::size_t padding = padding_of(digits);
+  digits.replace(digits.size() - padding, padding, padding, alphabet[0]);
+  std::string bytes(digits.size() / 4 * 3, '\0');
+  char* out = bytes.data();
+  for (std::string_view rest = digits; !rest.empty(); rest.remove_prefix(4)) {
+    const auto value = [&](std::size_t i) -> std::uint32_t { return digit_values[byte(rest[i])]; };
+    if ((value(0) | value(1) | value(2) | value(3)) == no_digit) return std::nullopt;
+    const std::uint32_t group = value(0) << 18U | value(1) << 12U | value(2) << 6U | value(3);
+    *out++ = static_cast<char>(group >> 16U);
+    *out++ = static_cast<char>(group >> 8U);
+    *out++ = static_cast<char>(group);
   }
+  bytes.resize(bytes.size() - padding);
   return bytes;
 }
 
