@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -47,13 +48,14 @@ bool is_checked_release(const policy::Policy& policy, const policy::Question& qu
 // The names come from anybody who can send a review, and end up in a URL. One that no ConfigMap can
 // have is never fetched, so the judge finds no entry for it.
 std::vector<std::string> still_wanted(const policy::Policy& policy,
-                                      const policy::Question& question) {
+                                      const policy::Question& question,
+                                      std::shared_ptr<HelmRelease>& release) {
   std::vector<std::string> fit;
   if (!question.fetched.may_read_config_maps || !question.fetched.config_maps.empty() ||
       !kube::is_dns_subdomain(question.request.namespace_name))
     return fit;
   for (std::string& name : is_checked_release(policy, question)
-                               ? list_release_config_maps(policy, question)
+                               ? list_release_config_maps(policy, question, release)
                                : config_maps_wanted_for(policy, question))
     if (fit.size() < max_wanted_config_maps && kube::is_dns_subdomain(name) &&
         std::ranges::find(fit, name) == fit.end())
@@ -63,11 +65,11 @@ std::vector<std::string> still_wanted(const policy::Policy& policy,
 
 // The log, the metrics and the Event of a refused release name the refused object, not the Secret.
 void decide_into(Admission& admission, const policy::Policy& policy,
-                 const policy::Question& question) {
+                 const policy::Question& question, std::shared_ptr<HelmRelease>& release) {
   if (!is_checked_release(policy, question)) {
     admission.decision = decide_any_kind(policy, question);
   } else {
-    ReleaseReview review = review_release(policy, question);
+    ReleaseReview review = review_release(policy, question, std::move(release));
     admission.request = review.refused.value_or(admission.request);
     admission.decision = std::move(review.decision);
     admission.release = std::move(review.release);
@@ -115,9 +117,9 @@ Admission Admitter::admit(const policy::Policy& policy, kube::Phase phase, kube:
   admission.request = *request;
   const policy::Question question{
       .request = *request, .phase = phase, .now = now, .fetched = fetched};
-  admission.wanted = still_wanted(policy, question);
+  admission.wanted = still_wanted(policy, question, waiting_release_);
   if (!admission.wanted.empty()) return admission;
-  decide_into(admission, policy, question);
+  decide_into(admission, policy, question, waiting_release_);
   if (policy::is_probe(*request)) answer_probe(policy, phase, admission.decision);
   if (observer) observer->decided();
   if (observer && observer->is_too_late()) return give_up();

@@ -29,8 +29,8 @@ constexpr std::size_t max_manifest_bytes = 4U << 20;
 constexpr std::size_t max_manifest_nodes = 250'000;
 
 // Helm compresses the JSON with gzip and encodes it in Base64, and the Secret encodes it again.
-std::optional<std::string> unpack_release(const kube::Object& secret, Effort& budget) {
-  const auto helm_encoded = decode_base64(secret.binary_data().find("release").value_or(""));
+std::optional<std::string> unpack_release(std::string_view encoded, Effort& budget) {
+  const auto helm_encoded = decode_base64(encoded);
   const auto compressed = decode_base64(helm_encoded.value_or(""));
   auto json = policy::gunzip(compressed.value_or(""), max_release_bytes, budget);
   return json ? std::optional(*std::move(json)) : std::nullopt;
@@ -76,16 +76,14 @@ void add_objects(kube::JsonValue list, std::string_view default_namespace,
   }
 }
 
-}  // namespace
-
-std::unique_ptr<HelmRelease> decode_helm_release(const kube::AdmissionRequest& request,
-                                                 Effort& budget) {
-  const auto text = unpack_release(request.object, budget);
+std::shared_ptr<HelmRelease> decode(std::string_view encoded, std::string_view secret_namespace,
+                                    Effort& budget) {
+  const auto text = unpack_release(encoded, budget);
   if (!text) return nullptr;
   kube::JsonReader reader;
   const kube::JsonValue json = reader.read({*text}).value_or(kube::JsonValue());
   if (!json.is(kube::JsonType::object)) return nullptr;
-  auto release = std::make_unique<HelmRelease>();
+  auto release = std::make_shared<HelmRelease>();
   release->must_start = is_one_of(json["chart"]["metadata"]["name"].string_or_empty(),
                                   {"tempo-tenants", "tempo-admission"});
   if (release->must_start) return release;
@@ -93,8 +91,25 @@ std::unique_ptr<HelmRelease> decode_helm_release(const kube::AdmissionRequest& r
   if (!manifest) return nullptr;
   // Flux can store the Secret in another namespace than that of the release.
   add_objects(release->reader.read({*manifest}).value_or(kube::JsonValue()),
-              json["namespace"].string().value_or(request.namespace_name), request.namespace_name,
-              *release);
+              json["namespace"].string().value_or(secret_namespace), secret_namespace, *release);
+  return release;
+}
+
+}  // namespace
+
+std::shared_ptr<HelmRelease> decode_helm_release(const kube::AdmissionRequest& request,
+                                                 Effort& budget,
+                                                 std::shared_ptr<HelmRelease> earlier) {
+  const std::string_view encoded = request.object.binary_data().find("release").value_or("");
+  // No value that can be decoded has a space.
+  std::string source = std::string(request.namespace_name).append(" ").append(encoded);
+  if (earlier && earlier->source == source)
+    return budget.spend(earlier->decoding_steps, "reading a release") ? earlier : nullptr;
+  const std::uint64_t steps = budget.left();
+  auto release = decode(encoded, request.namespace_name, budget);
+  if (!release) return nullptr;
+  release->source = std::move(source);
+  release->decoding_steps = steps - budget.left();
   return release;
 }
 

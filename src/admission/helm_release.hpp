@@ -1,6 +1,7 @@
 // Decodes the Secret in which Helm stores a release. Knows nothing of policies.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <memory>
@@ -25,13 +26,16 @@ struct HelmRelease {
   // True for the charts that revoke tokens and repair the webhook, which nothing may hold up. Their
   // objects are not decoded.
   bool must_start = false;
+  std::string source = {};  // The namespace and the value of the Secret.
+  std::uint64_t decoding_steps = 0;
   // The review adds the stored versions of the ConfigMaps.
   std::map<std::string, policy::FetchedObject, std::less<>> stored = {};
 };
 
-// Returns null if the release has an unknown format, or is too large.
-[[nodiscard]] std::unique_ptr<HelmRelease> decode_helm_release(
-    const kube::AdmissionRequest& request, Effort& budget);
+// Returns null if the release has an unknown format, or is too large. `earlier` may be null, and is
+// returned if it came from the same Secret. The budget is charged the same either way.
+[[nodiscard]] std::shared_ptr<HelmRelease> decode_helm_release(
+    const kube::AdmissionRequest& request, Effort& budget, std::shared_ptr<HelmRelease> earlier);
 
 // Returns the request with which Helm will write the object, as the user who stores the release.
 [[nodiscard]] kube::AdmissionRequest planned_request(const kube::AdmissionRequest& release,

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -29,6 +28,7 @@
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -42,16 +42,26 @@
 namespace tempo_admission::admission {
 namespace {
 
-// Calls `visit` with a review of each workload that the policy selects, while the budget lasts.
-void for_each_workload(const ReleasePlan& plan, const auto& visit) {
-  for (const kube::Object& planned : plan.release.workloads) {
-    const kube::AdmissionRequest request = planned_request(plan.question.request, planned);
-    const policy::Question write{.request = request, .now = plan.question.now};
-    const auto rule = policy::find_rollout_rule(plan.policy, write);
-    if (!rule || !plan.budget.spend(steps_per_planned_object, "checking a release")) continue;
-    Rollout rollout{.policy = plan.policy, .question = write, .rule = *rule};
-    if (auto workload = read_workload(rollout, planned, plan.budget)) visit(rollout, *workload);
+// Calls `visit` with a review of the workload, if the policy selects it and the budget suffices.
+void visit_workload(const ReleasePlan& plan, const kube::Object& planned, const auto& visit) {
+  const kube::AdmissionRequest request = planned_request(plan.question.request, planned);
+  const policy::Question write{.request = request, .now = plan.question.now};
+  const auto rule = policy::find_rollout_rule(plan.policy, write);
+  if (!rule || !plan.budget.spend(steps_per_planned_object, "checking a release")) return;
+  Rollout rollout{.policy = plan.policy, .question = write, .rule = *rule};
+  if (auto workload = read_workload(rollout, planned, plan.budget)) visit(rollout, *workload);
+}
+
+// Returns whether a pod's volumes refer to a ConfigMap that is not among `names`.
+bool has_other_config_map(kube::JsonValue volumes, const std::set<std::string>& names) {
+  for (const auto& [index, volume] : volumes) {
+    const kube::JsonValue source = volume["configMap"];
+    if ((source.is(kube::JsonType::object) &&
+         !names.contains(std::string(source["name"].string_or_empty()))) ||
+        has_other_config_map(volume["projected"]["sources"], names))
+      return true;
   }
+  return false;
 }
 
 // Returns a key that is equal for workloads that read the overrides file in the same way.
@@ -138,11 +148,13 @@ class PlannedWorkloads {
         changes_only_tenants_(changed == ChangedFiles::only_tenants) {}
 
   PlannedWorkloadsResult run() && {
-    for_each_workload(plan_, [&](Rollout& rollout, const Workload& workload) {
+    const auto check = [&](Rollout& rollout, const Workload& workload) {
       if (workload.containers().empty() || result_.refused.size() >= max_refused_objects) return;
       if (replicas_of(rollout.request.object) > 0) check_start(rollout, workload);
       note_kafka_reader(rollout, workload);
-    });
+    };
+    for (const kube::Object& planned : plan_.release.workloads)
+      visit_workload(plan_, planned, check);
     if (!changes_only_tenants_) check_block_builders();
     return std::move(result_);
   }
@@ -249,12 +261,16 @@ class PlannedWorkloads {
 
 }  // namespace
 
-std::vector<std::string> list_planned_mounts(const ReleasePlan& plan) {
-  std::vector<std::string> names;
-  for_each_workload(plan, [&](const Rollout&, const Workload& workload) {
-    std::ranges::move(workload.config_map_names(), std::back_inserter(names));
-  });
-  return names;
+void add_planned_mounts(const ReleasePlan& plan, std::vector<std::string>& names) {
+  std::set<std::string> known(names.begin(), names.end());
+  const auto add_mounts = [&](const Rollout&, const Workload& workload) {
+    for (const std::string& name : workload.config_map_names())
+      if (known.insert(name).second) names.push_back(name);
+  };
+  // Reading a workload is costly, and most of them mount the same ConfigMaps.
+  for (const kube::Object& planned : plan.release.workloads)
+    if (has_other_config_map(pod_template_of(planned)["spec"]["volumes"], known))
+      visit_workload(plan, planned, add_mounts);
 }
 
 PlannedWorkloadsResult check_planned_workloads(const ReleasePlan& plan,

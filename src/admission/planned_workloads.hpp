@@ -13,8 +13,8 @@
 
 namespace tempo_admission::admission {
 
-// Returns the names of the ConfigMaps that Tempo's workloads mount. A name may repeat.
-[[nodiscard]] std::vector<std::string> list_planned_mounts(const ReleasePlan& plan);
+// Appends the names of the ConfigMaps that Tempo's workloads mount, unless `names` has them.
+void add_planned_mounts(const ReleasePlan& plan, std::vector<std::string>& names);
 
 struct PlannedWorkloadsResult {
   std::vector<std::pair<kube::Object, policy::ReviewResult>> refused = {};

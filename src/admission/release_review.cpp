@@ -280,21 +280,23 @@ ReleaseReview skip_with_warning(const std::string& reason) {
 }  // namespace
 
 std::vector<std::string> list_release_config_maps(const policy::Policy& policy,
-                                                  const policy::Question& question) {
+                                                  const policy::Question& question,
+                                                  std::shared_ptr<HelmRelease>& release) {
   Effort budget(policy::budget_of(policy).steps);
-  const auto release = decode_helm_release(question.request, budget);
+  release = decode_helm_release(question.request, budget, nullptr);
   if (!release) return {};
   const ReleasePlan plan{in_namespace(policy, question), question, *release, budget};
   const std::vector<PlannedFile> files = list_planned_files(plan);
   if (!find_any_rule(plan, files)) return {};
   std::vector<std::string> names = list_required_config_maps(plan, files);
-  std::ranges::move(list_planned_mounts(plan), std::back_inserter(names));
+  add_planned_mounts(plan, names);
   return names;
 }
 
-ReleaseReview review_release(const policy::Policy& policy, const policy::Question& question) {
+ReleaseReview review_release(const policy::Policy& policy, const policy::Question& question,
+                             std::shared_ptr<HelmRelease> earlier) {
   Effort budget(policy::budget_of(policy).steps);
-  std::unique_ptr<HelmRelease> release = decode_helm_release(question.request, budget);
+  auto release = decode_helm_release(question.request, budget, std::move(earlier));
   if (!release) return skip_with_warning("it is too large, or has an unknown format");
   if (release->must_start) return {.skip_reason = "its chart must always start"};
   const ReleasePlan plan{in_namespace(policy, question), question, *release, budget};

@@ -18,18 +18,22 @@ namespace tempo_admission::admission {
 // For both functions, policy::checked_release_name() must have accepted the question.
 
 // Returns the names of the ConfigMaps to fetch. The most important come first, and may repeat.
-[[nodiscard]] std::vector<std::string> list_release_config_maps(const policy::Policy& policy,
-                                                                const policy::Question& question);
+// Sets `release`, so that review_release() need not decode it again.
+[[nodiscard]] std::vector<std::string> list_release_config_maps(
+    const policy::Policy& policy, const policy::Question& question,
+    std::shared_ptr<HelmRelease>& release);
 
 struct ReleaseReview {
   policy::Decision decision = {};
   std::string skip_reason = {};  // This is empty if the release was checked.
   // If the release is refused, this request is about its first refused object.
   std::optional<kube::AdmissionRequest> refused = {};
-  std::unique_ptr<HelmRelease> release = {};  // This owns the objects of that request.
+  std::shared_ptr<HelmRelease> release = {};  // This owns the objects of that request.
 };
 
+// `earlier` is null, or from any call of list_release_config_maps(). It only saves time.
 [[nodiscard]] ReleaseReview review_release(const policy::Policy& policy,
-                                           const policy::Question& question);
+                                           const policy::Question& question,
+                                           std::shared_ptr<HelmRelease> earlier);
 
 }  // namespace tempo_admission::admission

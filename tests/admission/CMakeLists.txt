@@ -1,4 +1,6 @@
 add_room_test(admission
   SOURCES
     admitter_test.cpp
-    golden_test.cpp)
+    golden_test.cpp
+    waiting_release_test.cpp
+  LINK PkgConfig::zlib)

@@ -69,6 +69,8 @@ class Admitter {
 
  private:
   kube::JsonReader reader_;
+  // The last Helm release that has asked for ConfigMaps. Only one is kept, to bound the memory.
+  std::shared_ptr<HelmRelease> waiting_release_;
 };
 
 }  // namespace tempo_admission::admission

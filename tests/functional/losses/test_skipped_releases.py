@@ -4,13 +4,14 @@ import json
 from dataclasses import replace
 
 import pytest
-from announced_releases import CONFIRMATIONS, OWNERS, announce, last_decision
+from announced_releases import CONFIRMATIONS, OWNERS, announce, last_decision, with_metadata
 from announced_releases import cluster as cluster
 from announced_releases import start as start
 from fake_api_server import status
 from guarded_cluster import edited
 from reviews import review
 from support.helm_releases import manifest_of, packed, release_secret
+from support.objects import pod_of
 from support.sequences.releases import START, objects_of, runtime_of
 
 CUT = replace(START, retention=3)
@@ -51,6 +52,15 @@ def test_a_failed_read_skips_the_release(start, name):
 def test_a_failed_read_for_only_the_workloads_is_reported_too(cluster):
     cluster.api.faults["pier-config"] = [status(500)]
     assert announce(cluster, objects_of(START)[2:]).warnings == [NOT_CHECKED + "ConfigMap 'pier-config' could not be read"]
+
+
+@pytest.mark.parametrize("volume", [{"configMap": {"name": "extra"}}, {"projected": {"sources": [{"configMap": {"name": "extra"}}]}}],
+                         ids=["plain", "projected"])
+def test_a_config_map_that_only_the_last_workload_mounts_is_read(cluster, volume):
+    objects = objects_of(START)
+    cluster.store(with_metadata(objects_of(replace(START, typo="config"))[1], name="extra"))
+    pod_of(objects[-1])["volumes"][0] = {"name": "conf"} | volume
+    assert "would not start with ConfigMap 'extra'" in announce(cluster, objects).refusal
 
 
 def test_a_refusal_that_a_key_added_by_hand_makes_uncertain_is_reported(cluster):
