@@ -54,7 +54,7 @@ def test_flux_upgrades_files_and_image_in_one_pass_and_reverts_them(tempo):
 
 
 @pytest.mark.parametrize(("values", "code"), [
-    pytest.param(TEMPO_2 | {"tag": NEW}, REFUSED, id="image-alone"),
+    pytest.param(TEMPO_2 | {"overrides": SCOPED, "tag": NEW}, REFUSED, id="image-alone"),
     pytest.param(TEMPO_3 | {"overrides": FLAT}, "overrides/legacy-format", id="refused-configmap"),
 ])
 def test_after_a_refusal_the_old_pods_run_and_the_next_commit_applies(tempo, values, code):
