@@ -101,7 +101,7 @@ std::shared_ptr<HelmRelease> decode_helm_release(const kube::AdmissionRequest& r
                                                  Effort& budget,
                                                  std::shared_ptr<HelmRelease> earlier) {
   const std::string_view encoded = request.object.binary_data().find("release").value_or("");
-  // No value that can be decoded has a space.
+  // Neither a namespace nor Base64 has a space, so different Secrets get different sources.
   std::string source = std::string(request.namespace_name).append(" ").append(encoded);
   if (earlier && earlier->source == source)
     return budget.spend(earlier->decoding_steps, "reading a release") ? earlier : nullptr;

@@ -52,7 +52,8 @@ void visit_workload(const ReleasePlan& plan, const kube::Object& planned, const 
   if (auto workload = read_workload(rollout, planned, plan.budget)) visit(rollout, *workload);
 }
 
-// Returns whether a pod's volumes refer to a ConfigMap that is not among `names`.
+// Returns whether a pod's volumes refer to a ConfigMap that is not among `names`. This must know
+// every kind of volume in which discovery::add_volume_mounts() finds a ConfigMap.
 bool has_other_config_map(kube::JsonValue volumes, const std::set<std::string>& names) {
   for (const auto& [index, volume] : volumes) {
     const kube::JsonValue source = volume["configMap"];
