@@ -7,6 +7,7 @@
 #include <string>
 
 #include "policy/packed.hpp"
+#include "policy/release_review.hpp"
 #include "policy/review.hpp"
 #include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -26,21 +27,7 @@ std::string review_of(const std::string& tempo_yaml, const std::string& secret_n
       {"metadata", {{"name", "tempo-config"}, {"labels", {{"app.kubernetes.io/name", "tempo"}}}}},
       {"data", {{"tempo.yaml", tempo_yaml}, {"notes.txt", std::string(100'000, 'x')}}}};
   const json release = {{"namespace", "tracing"}, {"manifest", config.dump()}};
-  const json labels = {{"owner", "helm"}, {"name", "tempo"}, {"status", "pending-upgrade"}};
-  const json secret = {
-      {"kind", "Secret"},
-      {"metadata", {{"name", "sh.helm.release.v1.tempo.v2"}, {"labels", labels}}},
-      {"data", {{"release", policy::base64(policy::base64(policy::packed(release.dump())))}}}};
-  const json request = {{"uid", "1"},
-                        {"kind", {{"group", ""}, {"version", "v1"}, {"kind", "Secret"}}},
-                        {"resource", {{"group", ""}, {"version", "v1"}, {"resource", "secrets"}}},
-                        {"namespace", secret_namespace},
-                        {"operation", "CREATE"},
-                        {"userInfo", {{"username", "alice"}}},
-                        {"object", secret}};
-  return json{
-      {"apiVersion", "admission.k8s.io/v1"}, {"kind", "AdmissionReview"}, {"request", request}}
-      .dump();
+  return policy::release_review(policy::base64(policy::packed(release.dump())), secret_namespace);
 }
 
 // Returns the answer to `review`, once the ConfigMaps that `waiting` has asked for are fetched.

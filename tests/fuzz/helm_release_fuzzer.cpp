@@ -9,6 +9,7 @@
 
 #include "fuzz/invariant.hpp"
 #include "policy/packed.hpp"
+#include "policy/release_review.hpp"
 #include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/fetched.hpp"
@@ -46,27 +47,10 @@ std::string stored_config_map(const std::string& name) {
       .dump();
 }
 
-std::string review_of(const std::string& encoded_release) {
-  const json labels = {{"owner", "helm"}, {"name", "tempo"}, {"status", "pending-upgrade"}};
-  const json secret = {{"kind", "Secret"},
-                       {"metadata", {{"name", "sh.helm.release.v1.tempo.v2"}, {"labels", labels}}},
-                       {"data", {{"release", base64(encoded_release)}}}};
-  const json request = {{"uid", "1"},
-                        {"kind", {{"group", ""}, {"version", "v1"}, {"kind", "Secret"}}},
-                        {"resource", {{"group", ""}, {"version", "v1"}, {"resource", "secrets"}}},
-                        {"namespace", "tracing"},
-                        {"operation", "CREATE"},
-                        {"userInfo", {{"username", "alice"}}},
-                        {"object", secret}};
-  return json{
-      {"apiVersion", "admission.k8s.io/v1"}, {"kind", "AdmissionReview"}, {"request", request}}
-      .dump();
-}
-
 // Returns the refusal, or "" if the release is allowed.
 std::string check_answer(const std::string& encoded_release, bool may_show_marker) {
   static admission::Admitter admitter;
-  const std::string body = review_of(encoded_release);
+  const std::string body = release_review(encoded_release, "tracing");
   Fetched fetched{.may_read_config_maps = true};
   const auto admit = [&] {
     return admitter.admit(fuzzed_policy(), kube::Phase::validate, {.bytes = body}, nullptr,
