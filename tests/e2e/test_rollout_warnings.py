@@ -1,5 +1,7 @@
 """The overlay `enforce` warns of a workload's new image, and only Tempo's own rollouts wait for it."""
 
+import contextlib
+
 import pytest
 from harness.objects import tempo_labels
 from support import objects
@@ -34,20 +36,35 @@ def calls(cluster):
     return sum(float(line.split()[-1]) for line in lines if line.startswith(SENT))
 
 
+@contextlib.contextmanager
+def expect_call(cluster, is_sent):
+    """The number of calls is not fixed, because the API server may retry an update and call the webhook again."""
+    before = calls(cluster)
+    yield
+    assert (calls(cluster) > before) == is_sent
+
+
 @pytest.mark.parametrize("labels", [tempo_labels(), {"app.kubernetes.io/name": "traces", "helm.sh/chart": "tempo-1.24.4"}])
 def test_a_new_image_is_a_warning_and_scaling_is_not_even_sent(cluster, namespace, labels):
     def tempo(tag):
         return deployment(namespace, "querier", labels, f"grafana/tempo:{tag}", args=["-config.file=/conf/tempo.yaml"])
 
-    before = calls(cluster)
-    for answer in (cluster.api.create(tempo("2.10.7")), cluster.api.replace(tempo("2.10.8"))):
+    def kubectl(*command):
+        return cluster.kubectl(*command, "--namespace", namespace, "deployment/querier")
+
+    for write, tag in ((cluster.api.create, "2.10.7"), (cluster.api.replace, "2.10.8")):
+        with expect_call(cluster, True):
+            answer = write(tempo(tag))
         assert answer.ok and not answer.warnings, answer.warnings
     answer = cluster.api.replace(tempo("3.0.3"))
     assert answer.ok and [warning.split()[-1] for warning in answer.warnings] == ["[manifest/version-differs]"]
-    assert cluster.api.merge("Deployment", namespace, "querier", {"spec": {"replicas": 4}}).ok
-    for command, total_calls in ((("scale", "--replicas=2"), 3), (("rollout", "restart"), 4), (("delete",), 4)):
-        cluster.kubectl(*command, "--namespace", namespace, "deployment/querier")
-        assert calls(cluster) == before + total_calls
+    with expect_call(cluster, False):
+        assert cluster.api.merge("Deployment", namespace, "querier", {"spec": {"replicas": 4}}).ok
+        kubectl("scale", "--replicas=2")
+    with expect_call(cluster, True):
+        kubectl("rollout", "restart")
+    with expect_call(cluster, False):
+        kubectl("delete")
 
 
 def test_no_other_workload_is_sent(cluster, namespace):
