@@ -37,7 +37,7 @@ def calls(cluster):
 
 
 @contextlib.contextmanager
-def expect_call(cluster, is_sent):
+def expect_call(cluster, *, is_sent):
     """The number of calls is not fixed, because the API server may retry an update and call the webhook again."""
     before = calls(cluster)
     yield
@@ -52,18 +52,21 @@ def test_a_new_image_is_a_warning_and_scaling_is_not_even_sent(cluster, namespac
     def kubectl(*command):
         return cluster.kubectl(*command, "--namespace", namespace, "deployment/querier")
 
-    for write, tag in ((cluster.api.create, "2.10.7"), (cluster.api.replace, "2.10.8")):
-        with expect_call(cluster, True):
-            answer = write(tempo(tag))
+    before = calls(cluster)
+    created = cluster.api.create(tempo("2.10.7"))
+    assert calls(cluster) == before + 1, "exactly one of the webhooks for workloads must match"
+    with expect_call(cluster, is_sent=True):
+        updated = cluster.api.replace(tempo("2.10.8"))
+    for answer in (created, updated):
         assert answer.ok and not answer.warnings, answer.warnings
     answer = cluster.api.replace(tempo("3.0.3"))
     assert answer.ok and [warning.split()[-1] for warning in answer.warnings] == ["[manifest/version-differs]"]
-    with expect_call(cluster, False):
+    with expect_call(cluster, is_sent=False):
         assert cluster.api.merge("Deployment", namespace, "querier", {"spec": {"replicas": 4}}).ok
         kubectl("scale", "--replicas=2")
-    with expect_call(cluster, True):
+    with expect_call(cluster, is_sent=True):
         kubectl("rollout", "restart")
-    with expect_call(cluster, False):
+    with expect_call(cluster, is_sent=False):
         kubectl("delete")
 
 
